@@ -10,10 +10,10 @@ from msgspec import UNSET, Meta, Struct, UnsetType
 from msgspec.structs import replace
 
 from app.formats.images import MissingImageError, check_images, file_size
-from app.i18n import translate
+from app.i18n import translate, with_full_stop
 from app.i18n.validation import validation_message
 
-STEPS_MAX, HIGHLIGHTS_MAX, NAME_MAX = 200, 50, 320
+STEPS_MAX, HIGHLIGHTS_MAX, MESSAGE_TYPES_MAX, NAME_MAX = 200, 50, 20, 320
 FIGURES_MAX, SEEDS_MAX, PERIODS_MAX, SIDES_BYTES_MAX = 30, 200, 200, 200_000
 ACTIONS_MAX, ACTION_BYTES_MAX, CHART_BYTES_MAX = 6, 20_000, 1_000_000
 TITLE_MAX, CAPTION_MAX, NOTES_MAX = 600, 2_000, 4_000
@@ -145,7 +145,7 @@ class StepSubject(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults
     """
 
     parts: Annotated[list[Part], Meta(max_length=4)] = []
-    messages: Annotated[list[Name], Meta(max_length=20)] = []
+    messages: Annotated[list[Name], Meta(max_length=MESSAGE_TYPES_MAX)] = []
     slot: Annotated[int, Meta(ge=0, le=2**53)] = 0
     pod: Name = ""
     service: Name = ""
@@ -291,7 +291,7 @@ def parse_talk(plain: Any, until_us: int, stored_images: Mapping[str, int] | Non
         talk = replace(msgspec.convert(plain, Talk), past=UNSET)
         msgspec.json.encode(talk)
     except msgspec.ValidationError as error:
-        raise ValueError(validation_message(error)) from None
+        raise ValueError(with_full_stop(validation_message(error))) from None
     except UnicodeEncodeError:
         raise ValueError(translate("error-talk-unicode")) from None
     if not 1 <= len(talk.steps) <= STEPS_MAX:

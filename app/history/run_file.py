@@ -19,6 +19,7 @@ from app.formats.note import RUN_NOTES_MAX, Note
 from app.formats.talk import TalkPast
 from app.formats.text import normalize_text
 from app.i18n import translate
+from app.i18n.validation import validation_message
 from app.vocabulary.errors import SynodError
 
 FORMAT, SLIDES_FORMAT, RECORDING_FORMAT, SEMINAR_FORMAT = 1, 2, 3, 4
@@ -173,7 +174,7 @@ def read(text: str) -> RunFile:
     try:
         file = _decode_by_command(text) or _decode(text)
     except (msgspec.DecodeError, RecursionError) as error:
-        raise RunFileError(translate("error-not-a-run-file", problem=str(error))) from None
+        raise RunFileError(translate("error-not-a-run-file", problem=validation_message(error))) from None
     times = [item.at_us for item in file.commands]
     if times != sorted(times) or any(at_us > file.until_us for at_us in times):
         raise RunFileError(translate("error-run-file-order"))

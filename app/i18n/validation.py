@@ -17,6 +17,22 @@ _FORMS = (
     (re.compile(r"Invalid enum value (?P<value>.*)"), "error-validation-choice"),
     (re.compile(r"Invalid value (?P<value>.*)"), "error-validation-value"),
 )
+_LIMIT = re.compile(
+    r"Expected `(?P<type>\w+)` (of length )?((?P<bound>[<>]=?) )?(?P<limit>-?[\d.e+]+)(, got \d+)?"
+)
+_BOUNDS = {"<=": "most", ">=": "least", "<": "below", ">": "above", None: "exactly"}
+_PATTERN = re.compile(r"Expected `str` matching regex (?P<pattern>'.*')")
+
+
+def _limit_message(problem: str, field: str) -> str | None:
+    """Return a sentence, without its full stop, if the problem is that a field exceeds a limit."""
+    if match := _PATTERN.fullmatch(problem):
+        return translate("error-validation-form", field=field, pattern=match["pattern"])
+    if match := _LIMIT.fullmatch(problem):
+        limit = f"{int(match['limit']):,}" if match["limit"].isdigit() else match["limit"]
+        fields = {"field": field, "type": match["type"], "bound": _BOUNDS[match["bound"]], "limit": limit}
+        return translate("error-validation-size" if match[2] else "error-validation-number", **fields)
+    return None
 
 
 def validation_message(error: object) -> str:
@@ -24,6 +40,8 @@ def validation_message(error: object) -> str:
     problem, found, path = str(error).rpartition(_LOCATION)
     if not found or not path.startswith("`"):
         problem, path = str(error), ""
+    if path.startswith("`$.") and (message := _limit_message(problem, path.strip("`").removeprefix("$."))):
+        return message
     for form, message_id in _FORMS:
         if match := form.fullmatch(problem):
             message = translate(message_id, **match.groupdict())

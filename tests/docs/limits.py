@@ -6,7 +6,7 @@ from app.consensus import protocol
 from app.experiments.follow import reading
 from app.experiments.measure import plan, trial
 from app.experiments.repeat import plan as repeat_plan
-from app.formats import note, talk, text
+from app.formats import images, note, talk, text
 from app.history import recording, run_file, talks
 from app.orchestration.api import admission
 from app.orchestration.containers import computation
@@ -18,9 +18,10 @@ from app.server.runs import replays
 from app.simulation import cpu
 from app.teaching.audience import people, session
 from app.vocabulary.ids import SECOND
-from app.web.api import trace
+from app.web.api import runs, trace
 from app.web.application import BODY_BYTES_MAX, JSON_BYTES_MAX
 from app.world import keys, registry, scenario
+from app.world.report.series import axis
 
 LIMITS = {
     "Machines in a cluster": scenario.MACHINES_MAX,
@@ -51,7 +52,22 @@ LIMITS = {
     "Talks of the server, and of each student": talks.TALKS_MAX,
     "Steps in a talk": talk.STEPS_MAX,
     "Characters in a caption": talk.CAPTION_MAX,
-    "Characters in a step's speaker notes": talk.NOTES_MAX,
+    "Characters in a step's speaker notes, or in a text of its comparison": talk.NOTES_MAX,
+    "Characters in a title, source, heading, chapter, phase or picture's description": talk.TITLE_MAX,
+    "Characters in the name of a step's chart, pod, Service or message type": talk.NAME_MAX,
+    "Highlighted nodes of a step": talk.HIGHLIGHTS_MAX,
+    "Message types that a step is about": talk.MESSAGE_TYPES_MAX,
+    "Actions of a live slide": talk.ACTIONS_MAX,
+    "Action of a live slide, bytes": talk.ACTION_BYTES_MAX,
+    "Picture, bytes": images.IMAGE_BYTES_MAX,
+    "Pictures of a talk, bytes": images.IMAGES_BYTES_MAX,
+    "Seeds of a step's comparison": talk.SEEDS_MAX,
+    "Figures, and marks, of a step's comparison": talk.FIGURES_MAX,
+    "Points, periods or leaders on one side of a step's comparison": talk.PERIODS_MAX,
+    "States of a step's comparison, bytes": talk.SIDES_BYTES_MAX,
+    "Chart that a talk's file keeps, bytes": talk.CHART_BYTES_MAX,
+    "Points in a series": axis.POINTS_MAX,
+    "Characters in a search of runs": runs.SEARCH_CHARS_MAX,
     "Notes on a run and its moments": note.RUN_NOTES_MAX,
     "Characters in such a note": note.NOTE_CHARS_MAX,
     "Unnamed detours": replays.DETOURS_MAX,

@@ -3,8 +3,10 @@
 import re
 
 import pytest
+from msgspec import inspect
 
-from app.formats.talk import parse_talk
+from app.formats.talk import Talk, parse_talk
+from app.i18n.language import use_locale
 
 
 def step(**fields):
@@ -37,6 +39,38 @@ def test_text_may_reach_its_limit_in_each_language(field, most, is_translated):
     of_length(most)
     with pytest.raises(ValueError, match=re.escape(f"{field} is too long")):
         of_length(most + 1)
+
+
+def beyond_limits(kind):
+    """Yield a value for each limit within a type. It has only the fields that lead there, which are checked first."""
+    match kind:
+        case inspect.StructType():
+            for field in kind.fields:
+                yield from ({field.name: value} for value in beyond_limits(field.type))
+        case inspect.UnionType():
+            yield from (value for one in kind.types for value in beyond_limits(one))
+        case inspect.TupleType():
+            yield []
+            rest = [None] * (len(kind.item_types) - 1)
+            yield from ([value, *rest] for value in beyond_limits(kind.item_types[0]))
+        case inspect.ListType():
+            yield from [[None] * (kind.max_length + 1)] if kind.max_length else []
+            yield from ([value] for value in beyond_limits(kind.item_type))
+        case inspect.StrType():
+            yield from ["x" * (kind.max_length + 1)] if kind.max_length else ["?"] if kind.pattern else []
+        case inspect.IntType() | inspect.FloatType() if kind.le is not None:
+            yield from (kind.ge - 1, kind.le * 2)
+
+
+@pytest.mark.parametrize(
+    ("locale", "sentence"), [("en", r"The [^`$]+ must .+\."), ("zh", r"[^`$]+(不能|必须).+。")]
+)
+def test_every_limit_of_a_field_is_answered_with_a_sentence(locale, sentence):
+    talks = list(beyond_limits(inspect.type_info(Talk)))
+    assert {"steps": [{"actions": [None] * 7}]} in talks
+    for talk in talks:
+        with use_locale(locale), pytest.raises(ValueError, match=f"^{sentence}$"):
+            parse_talk(talk, until_us=10)
 
 
 @pytest.mark.parametrize(

@@ -69,14 +69,14 @@ def test_diverging_import_reports_the_range(client: FlaskClient, run: str) -> No
     ("change", "message"),
     [
         ({"synod": 5}, "This file was saved by a newer Synod (format 5; this release reads up to 4)."),
-        ({"seed": -1}, "This is not a Synod run file: Expected `int` >= 0 - at `$.seed`."),
+        ({"seed": -1}, "This is not a Synod run file: The value of seed must be at least 0."),
         (
             {"until_us": 10**17},
-            "This is not a Synod run file: Expected `int` <= 315360000000000 - at `$.until_us`.",
+            "This is not a Synod run file: The value of until_us must be at most 315,360,000,000,000.",
         ),
         (
             {"digests": {}},
-            "This is not a Synod run file: Expected `object` of length >= 1 - at `$.digests`.",
+            "This is not a Synod run file: The number of items in digests must be at least 1.",
         ),
         (
             {"commands": [{"at_us": 2**40, "command": {}}]},

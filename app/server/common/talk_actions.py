@@ -8,7 +8,7 @@ from typing import Any
 import msgspec
 
 from app.formats.talk import Talk, parse_talk
-from app.i18n import translate
+from app.i18n import translate, with_full_stop
 from app.i18n.validation import validation_message
 from app.orchestration.api.secrets import may_hold_secret
 from app.world.registry import decode_command
@@ -25,7 +25,7 @@ def parse_talk_with_actions(
             try:
                 decode_command(action)
             except msgspec.ValidationError as error:
-                problem = validation_message(error)
+                problem = with_full_stop(validation_message(error))
                 raise ValueError(translate("error-talk-action", field=field, problem=problem)) from None
             if may_hold_secret(action):
                 raise ValueError(translate("error-talk-secret", field=field))

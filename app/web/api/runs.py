@@ -46,6 +46,8 @@ from app.web.api.summary_models import FilterMenus
 from app.web.errors import with_retry_after
 from app.world.targets import is_already_removed
 
+SEARCH_CHARS_MAX = 200
+
 
 class RestartQuery(Query):
     """replace: pause the original run, and move its viewers to the new one, which succeeds it as the default run."""
@@ -74,7 +76,7 @@ class ListQuery(Query):
     """
 
     owner: str | None = Field(None, pattern=r"^[0-9a-f]{16}$")
-    search: str = Field("", max_length=200)
+    search: str = Field("", max_length=SEARCH_CHARS_MAX)
     protocol: str = Field("", max_length=200)
     replicas: Seq | None = None
     action: str = Field("", max_length=500)

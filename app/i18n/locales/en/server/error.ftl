@@ -508,6 +508,22 @@ error-validation-type = Expected { $expected }, got { $actual }
 error-validation-length = Expected { $type } of length { $length }
 error-validation-pattern = Expected `str` matching regex { $pattern }
 error-validation-range = Expected { $expected }
+error-validation-size = The number of { $type ->
+    [str] characters
+    [bytes] bytes
+   *[other] items
+  } in { $field } must be { $bound ->
+    [least] at least
+    [exactly] exactly
+   *[most] at most
+  } { $limit }
+error-validation-number = The value of { $field } must be { $bound ->
+    [least] at least
+    [below] less than
+    [above] greater than
+   *[most] at most
+  } { $limit }
+error-validation-form = The text of { $field } must match the pattern { $pattern }
 error-validation-choice = Invalid enum value { $value }
 error-validation-value = Invalid value { $value }
 error-extends-cycle = the files extend each other: { $files }

@@ -509,6 +509,22 @@ error-validation-type = 类型应为 { $expected }，实际为 { $actual }
 error-validation-length = 应为 { $type }，且长度 { $length }
 error-validation-pattern = 应为匹配正则表达式 { $pattern } 的字符串
 error-validation-range = 应为 { $expected }
+error-validation-size = { $field } 的{ $type ->
+    [str] 字符数
+    [bytes] 字节数
+   *[other] 项数
+  }{ $bound ->
+    [least] 不能少于
+    [exactly] 必须为
+   *[most] 不能超过
+  } { $limit }
+error-validation-number = { $field } 的值{ $bound ->
+    [least] 不能小于
+    [below] 必须小于
+    [above] 必须大于
+   *[most] 不能大于
+  } { $limit }
+error-validation-form = { $field } 必须匹配正则表达式 { $pattern }
 error-validation-choice = { $value } 不是可选值
 error-validation-value = 值 { $value } 无效
 error-extends-cycle = 文件循环继承：{ $files }
