@@ -11,11 +11,12 @@ from typing import Any
 
 from sqlalchemy import Connection, delete, func, insert, select, update
 
-from app.formats.chunks import pack, unpack
+from app.formats.chunks import pack, pack_view, unpack
 from app.history.batching import QueryBudget
 from app.history.database import Database, query_timeout
 from app.history.lineage import segments
 from app.history.models import Chunk, Command, Keyframe, Landmark, Run, Verdict
+from app.history.reader import Reader
 from app.history.recorder import write_verdicts
 
 
@@ -30,6 +31,17 @@ def excerpt_bytes(database: Database, source: str, first_seq: int, last_seq: int
             for part in segments(connection, source)
         ]
         return sum(connection.scalar(query) or 0 for query in queries)
+
+
+def add_keyframe(reader: Reader, run: str, at_us: int) -> None:
+    """Store the state after the entries up to a time, so that an excerpt can begin exactly there."""
+    cursor = reader.cursor(run, at_us=at_us, budget=reader.throttle.begin())
+    if cursor.seq > reader.keyframe(run, at_us=at_us).seq and cursor.at_us <= at_us:
+        data = pack_view(cursor.state)
+        row = {"run": run, "seq": cursor.seq, "at_us": cursor.at_us, "digest": "", "data": data}
+        with reader.database.writing() as connection:
+            connection.execute(insert(Keyframe), row)
+            connection.execute(update(Run).where(Run.run == run).values(bytes=Run.bytes + len(data)))
 
 
 def copy_commands(

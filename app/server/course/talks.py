@@ -17,7 +17,7 @@ from app.formats.images import MissingImageError
 from app.formats.talk import Talk, TalkPast
 from app.history.archive import StoredRun, command_batches
 from app.history.clock_anchors import ClockAnchors
-from app.history.excerpts import copy_commands, copy_entries, excerpt_bytes
+from app.history.excerpts import add_keyframe, copy_commands, copy_entries, excerpt_bytes
 from app.history.fingerprints import step_fingerprints, with_changes
 from app.history.ownership import Creator, creator
 from app.history.talks import TALKS_MAX, StoredTalk, Talks, talk_origin
@@ -159,6 +159,8 @@ class TalkService:
     def _first_seq(self, run: str, talk: Talk) -> int:
         """Return where a recording begins. That of a copy begins where the original's does."""
         start_us = talk.past.start_us if talk.past else talk.first_us - CONTEXT_US
+        if talk.past:  # A replay has its keyframes at other moments.
+            add_keyframe(self._reader, run, start_us)
         return max(0, self._reader.starting_keyframe(run, at_us=start_us).seq)
 
     def _with_past(self, talk: Talk, recording: str, run: str, source: str = "") -> Talk:
