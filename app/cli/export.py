@@ -37,6 +37,11 @@ class Request(msgspec.Struct, frozen=True):
     include_secrets: bool
     include_notes: bool
 
+    @property
+    def omits_notes(self) -> bool:
+        """Whether one of its files could hold notes, which were not asked for."""
+        return not self.include_notes and (self.run_file is not None or "html" in self.files)
+
 
 @command("runs export", local=True)
 @click.argument("run", required=False)
@@ -80,6 +85,7 @@ def _export_stored(run: str | None, request: Request) -> None:
     from app.history.reader import Reader
     from app.server.common.errors import RefusedError
     from app.server.files.exporting import export_chunks, export_warnings
+    from app.server.files.private import private_content
 
     _check_not_database(request)
     with open_archive() as (database, archive):
@@ -99,6 +105,8 @@ def _export_stored(run: str | None, request: Request) -> None:
                 reader, stored, name, extension, *span, None, request.include_notes, folder
             )
             _write(file, chunks)
+        if request.omits_notes and archive is not None:
+            _warn_of_notes(msgspec.to_builtins(private_content(archive, stored.run)))
 
 
 def _export_served(server: Server, request: Request) -> None:
@@ -111,6 +119,13 @@ def _export_served(server: Server, request: Request) -> None:
     for name, file in request.files.items():
         served = f"{EXPORTS[name].file_label or name}{request.extensions[name]}"
         _write(file, server.download(f"{path}/exports/{served}", **span, **notes))
+    if request.omits_notes:
+        _warn_of_notes(server.request("GET", f"{path}/private"))
+
+
+def _warn_of_notes(private: dict[str, Any]) -> None:
+    if private["notes"] or private["speaker_notes"]:
+        warn(translate("cli-export-notes-omitted"))
 
 
 def _default_run(archive: Archive | None) -> StoredRun:

@@ -172,7 +172,9 @@ def delete(server: Server, runs: tuple[str, ...], yes: bool) -> None:
         if not run:
             raise CliError(sentence(translate("refused-run-unknown", run='""')))
         paths[run] = server.run_path()
-        server.request("GET", paths[run])
+        private = server.request("GET", f"{paths[run]}/private")
+        if private["notes"] or private["speaker_notes"]:
+            warn(translate("cli-delete-notes", run=run))
     if not yes and not sys.stdin.isatty():
         raise CliError(translate("cli-delete-needs-yes"))
     if not yes and not click.confirm(translate("cli-delete-confirm", runs=list(paths)), err=True):

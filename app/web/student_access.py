@@ -44,7 +44,7 @@ _API_ROUTES = {
         POST /states/text, GET /runs/<run>/practice, GET /runs/<run>/talk, GET /talks, GET /run-filters,
         GET /runs/<run>/remedies/<remedies>, GET /runs/<run>/sides/<other>, GET /links,
         GET /runs/<run>/alternatives/<seq>, GET /runs/<run>/series, GET /runs/<run>/series.csv,
-        GET /runs/<run>/senders, GET /runs/<run>/slide-chart,
+        GET /runs/<run>/senders, GET /runs/<run>/slide-chart, GET /runs/<run>/private,
         GET /runs/<run>/repeat, GET /runs/<run>/draft, GET /runs/<run>/comparison/<other>
     """,
     Grant.SHARED: "POST /lessons/<lesson>/open, POST /experiments/<experiment>/open",
@@ -101,7 +101,8 @@ _UP_TO_NOW = f"""
     {_UP_TO_QUESTION}, GET /runs/<run>/balance, GET /runs/<run>/commands/<seq>, GET /runs/<run>/kubeconfig,
     GET /runs/<run>/leaders, GET /runs/<run>/manifests/<seq>, GET /runs/<run>/messages/<message>,
     GET /runs/<run>/operations, GET /runs/<run>/summary, POST /runs/<run>/documents,
-    GET /runs/<run>/series, GET /runs/<run>/series.csv, GET /runs/<run>/senders, GET /runs/<run>/slide-chart
+    GET /runs/<run>/series, GET /runs/<run>/series.csv, GET /runs/<run>/senders, GET /runs/<run>/slide-chart,
+    GET /runs/<run>/private
 """
 """The routes that work on a live run during a poll. They neither simulate it, nor give the means to do so."""
 LESSON_POLL_ROUTES, LIVE_POLL_ROUTES = (

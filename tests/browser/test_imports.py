@@ -69,7 +69,7 @@ def test_secret_values_are_saved_on_request_and_their_absence_is_reported(
     page.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
     expect(page.get_by_text(text("ui-save-secrets-omitted", names="login"))).to_be_visible()
     link = page.get_by_role("textbox", name=text("ui-share-whole")).input_value()
-    page.get_by_label(text("ui-save-secrets")).check()
+    page.get_by_label(text("ui-private-secrets", names="login")).check()
     with page.expect_download() as saved:
         page.get_by_role("link", name=re.compile(r"\.synod$")).click()
     assert ENCODED in json.dumps(json.loads(saved.value.path().read_bytes()))

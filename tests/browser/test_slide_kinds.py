@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import re
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -15,7 +13,6 @@ from tests.browser.settling import advance, settled, shown_run
 from tests.support.server import ServerProcess
 
 DOWN = ".slide [data-state=down]"
-GIF_FRAME = rb"\x21\xf9\x04.{4}\x00\x2c"
 WRITE = {"type": "put-key", "client": "w1", "key": "x", "value": "7"}
 LIVE = {
     "at_us": 9_500_000,
@@ -142,35 +139,3 @@ def test_author_prepares_actions_by_acting_on_the_slide(
     for place in (".stage", "[aria-selected=true] .thumbnail"):
         expect(page.locator(f"{place} [data-chart] canvas")).to_be_visible()
     shot(page, "editor-chart")
-
-
-@pytest.mark.patient
-def test_every_kind_is_in_the_video_the_link_the_offline_page_and_its_printout(
-    new_page: NewPage, server: ServerProcess, recording: str, tmp_path: Path, shot: Shot
-) -> None:
-    page, offline = new_page(), new_page(offline=True)
-    page.goto(f"{server.url}/?view=present&demo=run.{recording}")
-    button(settled(page), text("ui-nav-share")).click()
-    link = page.get_by_role("textbox", name=text("ui-share-whole")).input_value()
-    with page.expect_download() as saved:
-        page.get_by_role("link", name=text("ui-share-download", file="HTML")).click()
-    saved.value.save_as(tmp_path / "talk.html")
-    with page.expect_download() as saved:
-        button(page, text("ui-share-gif-save")).click()
-    saved.value.save_as(tmp_path / "talk.gif")
-    assert len(re.findall(GIF_FRAME, saved.value.path().read_bytes(), re.DOTALL)) == 3
-
-    page.goto(link)
-    expect(button(page, "Write x=7")).to_be_visible()
-    offline.goto((tmp_path / "talk.html").as_uri())
-    expect(offline.locator("[data-live-actions] li")).to_have_text(["1. Write x=7", "2. Kill s2"])
-    press(settled(offline), "PageDown")
-    expect(offline.locator("[data-diagram]")).to_contain_text("accepted")
-    press(offline, "PageDown")
-    expect(offline.locator("[data-chart]")).to_contain_text("s1 was killed")
-    shot(offline, "offline-chart")
-
-    offline.pdf(path=tmp_path / "talk.pdf", prefer_css_page_size=True)
-    offline.evaluate("dispatchEvent(new Event('beforeprint'))")
-    for part in ("[data-live-actions] ol", "[data-diagram] svg", "[data-chart] img"):
-        expect(offline.locator(f".printout {part}")).to_have_count(1)

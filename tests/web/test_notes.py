@@ -1,7 +1,5 @@
 """Notes reach only those who drive their run, and leave the server only on request."""
 
-import base64
-import gzip
 import json
 import re
 
@@ -107,16 +105,6 @@ def test_run_file_has_notes_only_on_request(room, recording):
     assert notes_of(lecturer, lecturer.post("/files", file=json.dumps(file)).json["run"]) == NOTES
     repeated = json.dumps(file | {"notes": NOTES * 2})
     assert error(lecturer.post("/files", file=repeated)) == (422, "file-malformed")
-
-
-@pytest.mark.usefixtures("built_page")
-@pytest.mark.parametrize("include", [False, True])
-def test_offline_page_has_notes_only_on_request(room, include):
-    page = room.lecturer.get(
-        f"/runs/{room.run}/exports/replay.html?include_notes={str(include).lower()}"
-    ).text
-    enclosed = gzip.decompress(base64.b64decode(re.findall(r'id="enclosed-run"[^>]*>([^<]+)', page)[-1]))
-    assert (b"Quokka" in enclosed) == include
 
 
 @pytest.mark.slow

@@ -3,23 +3,31 @@
 from __future__ import annotations
 
 import time
-from typing import IO, Any
+from typing import IO, TYPE_CHECKING, Any
 
 from flask import Response, jsonify, make_response, request
-from pydantic import Field
+from pydantic import BaseModel, Field
 
 from app.history.importer import COPY_BYTES, PAUSE_S
 from app.history.run_file import EXTENSION, FILE_BYTES_MAX, UNTIL_US_MAX, too_large_message
 from app.i18n import translate_code
 from app.server.common.permissions import read_only
+from app.server.files import private
 from app.server.files.run_file import open_file, run_file_text
 from app.server.runs.replays import report_fields
 from app.server.service import Synod
 from app.web.access import driver_only, role_on, run_readers, watchers
 from app.web.api import blueprint
+from app.web.api.history import json_response
 from app.web.api.models import Query, RunMeta, RunPath, Strict
 from app.web.api.replay_models import ReplayReportModel
+from app.web.api.structs import model_of
 from app.web.errors import error_response
+
+if TYPE_CHECKING:
+    PrivateContent = BaseModel
+else:
+    PrivateContent = model_of(private.PrivateContent, "")
 
 FILE_BODY_BYTES_MAX = 2 * FILE_BYTES_MAX + 1_000
 """Escaping can double the size of a file's text in a JSON request."""
@@ -90,6 +98,18 @@ def run_file_api(synod: Synod) -> Any:
             run_file_text(synod.runs, path.run, **query.model_dump()), mimetype="application/json"
         )
         response.headers["Content-Disposition"] = f'attachment; filename="{path.run}{EXTENSION}"'
+        response.headers["Cache-Control"] = "no-store"
+        return response
+
+    @api.get("/runs/<run>/private", responses={200: PrivateContent})
+    @run_readers
+    def get_private_content(path: RunPath) -> Response:
+        """List what `include_notes` and `include_secrets` add to a copy. Without the drive role, that is nothing."""
+        runs, content = synod.runs, private.PrivateContent()
+        run = runs.stored(path.run).run
+        if role_on(run) == "drive":
+            content = private.private_content(runs.archive, run, runs.reader.throttle.begin())
+        response = json_response(content)
         response.headers["Cache-Control"] = "no-store"
         return response
 

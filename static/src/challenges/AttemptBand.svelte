@@ -8,7 +8,8 @@ A challenge's goal, remaining time and progress. With `children`, its actions, i
   import { useApp } from '../page/app.svelte';
   import { ui } from '../i18n';
   import { downloadLink } from '../page/download';
-  import { savedLink } from '../wire/rest';
+  import { PrivateChoice } from '../page/private_choice.svelte';
+  import IncludePrivate from '../widgets/IncludePrivate.svelte';
   import { attempt } from './attempt.svelte';
 
   let { children }: { children?: Snippet } = $props();
@@ -16,6 +17,8 @@ A challenge's goal, remaining time and progress. With `children`, its actions, i
   const { challenge, score } = $derived(attempt);
   const isOver = $derived(score !== null && score.state !== 'playing');
   const won = $derived(score?.state === 'won');
+  const wonRun = $derived(won ? (app.meta?.run ?? '') : '');
+  const choice = $derived(wonRun ? new PrivateChoice([wonRun]) : undefined);
   let hintShownFor = $state('');
   let busy = $state(false);
 
@@ -35,9 +38,10 @@ A challenge's goal, remaining time and progress. With `children`, its actions, i
     <p class="goal">{won ? challenge.explanation : challenge.goal}</p>
     {#if !won && hintShownFor === challenge.id}<p class="hint">{challenge.hint}</p>{/if}
     <p class={['score', { won }]} role="status">{isOver || app.playing || !app.driver ? (score?.sentence ?? '') : ui('challenge-begin')}</p>
+    {#if choice}<IncludePrivate {choice} />{/if}
     <div class="buttons">
-      {#if won}
-        <a class="button" {...downloadLink(app, savedLink(app.meta?.run ?? '', undefined))}>{ui('challenge-save')}</a>
+      {#if choice}
+        <a class="button" {...downloadLink(app, choice.fileLink(wonRun))}>{ui('challenge-save')}</a>
         {#if challenge.next !== ''}<button class="button" disabled={busy || !app.canCreate} onclick={() => restart(challenge.next)}>{ui('challenge-next')}</button>{/if}
       {:else}
         <button class="button" aria-expanded={hintShownFor === challenge.id} onclick={() => (hintShownFor = hintShownFor === challenge.id ? '' : challenge.id)}>{ui('challenge-hint')}</button>

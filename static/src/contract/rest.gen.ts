@@ -1559,6 +1559,13 @@ export interface PreviewedObject {
   sentence: string;
 }
 
+/** notes: on the run and its moments. speaker_notes: the slides that have any. secrets: those with values. */
+export interface PrivateContent {
+  notes: number;
+  secrets: readonly string[];
+  speaker_notes: number;
+}
+
 export interface ProfileList {
   profiles: readonly ProfileModel[];
 }

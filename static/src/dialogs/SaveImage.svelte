@@ -13,8 +13,8 @@ Exports a panel as a PNG or SVG image for slides.
   import SaveVideo from './SaveVideo.svelte';
   import ShareSection from './ShareSection.svelte';
 
-  /** The demo that is being shared. */
-  let { talk }: { talk?: Talk } = $props();
+  /** `talk` is the demo that is being shared. */
+  let { talk, includesPrivate }: { talk?: Talk; includesPrivate: boolean } = $props();
   const app = useApp();
   const panels = visiblePanels();
   let selectedIndex = $state(0);
@@ -26,7 +26,7 @@ Exports a panel as a PNG or SVG image for slides.
     busy = true;
     try {
       const step = app.draftStep ?? (course.isAtStep(app) ? app.talkStep : undefined);
-      saveAs(await renderImage(panel!, step && wordsOf(step)), `${fileName}.${extension}`);
+      saveAs(await renderImage(panel!, step && wordsOf(step), includesPrivate), `${fileName}.${extension}`);
     } catch (error) {
       app.toasts.failed(error);
     }
@@ -41,6 +41,6 @@ Exports a panel as a PNG or SVG image for slides.
       <button class="button" disabled={busy} onclick={() => save(renderPng, 'png')}>{ui('share-image-save')}</button>
       <button class="button" disabled={busy} onclick={() => save(renderSvg, 'svg')}>{ui('share-svg-save')}</button>
     </div>
-    <SaveVideo {panel} {talk} />
+    <SaveVideo {panel} {talk} {includesPrivate} />
   </ShareSection>
 {/if}

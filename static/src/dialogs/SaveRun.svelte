@@ -1,26 +1,18 @@
 <!--
 @component
-The download of a run's `.synod` file. It says whether the file has the recording, names the Secrets whose values are omitted, and offers to include them.
+The download of a run's `.synod` file. It says whether the file has the recording, and names the Secrets whose values are omitted.
 -->
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
   import { downloadLink, talkFileStem } from '../page/download';
-  import { fetchText, savedLink } from '../wire/rest';
+  import type { PrivateChoice } from '../page/private_choice.svelte';
+  import { fetchText } from '../wire/rest';
   import { ui } from '../i18n';
 
-  interface Props {
-    run: string;
-    /** Whether the user may read Secret values. */
-    driver: boolean;
-    cursorUs?: number;
-    includeNotes?: boolean;
-  }
-
-  let { run, driver, cursorUs, includeNotes }: Props = $props();
+  let { run, choice, cursorUs }: { run: string; choice: PrivateChoice; cursorUs?: number } = $props();
   const app = useApp();
-  let included = $state(false);
-  const href = $derived(savedLink(run, cursorUs, included, includeNotes));
-  const contents = $derived(fetchText(savedLink(run, cursorUs)).then(contentsOf));
+  const href = $derived(choice.fileLink(run, cursorUs));
+  const contents = $derived(fetchText(href).then(contentsOf));
 
   function contentsOf(text: string): { names: string; hasRecording: boolean } {
     const { omitted_secrets = [], recording } = JSON.parse(text) as {
@@ -44,17 +36,7 @@ The download of a run's `.synod` file. It says whether the file has the recordin
   {:then { names, hasRecording }}
     {@render download()}
     <p class="lasting">{ui(hasRecording ? 'share-file' : 'share-file-replayed')}</p>
-    {#if names !== '' && driver}<label>
-        <input type="checkbox" bind:checked={included} />{ui('save-secrets')}
-      </label>{/if}
-    {#if included}
-      <p>{ui('save-secrets-included')}</p>
-      {#await fetchText(href).then(contentsOf) then { names: missing }}
-        {#if missing !== ''}<p>{ui('save-secrets-missing', { names: missing })}</p>{/if}
-      {:catch problem}<p role="alert">{problem.message}</p>{/await}
-    {:else if names !== ''}
-      <p>{ui('save-secrets-omitted', { names })}</p>
-    {/if}
+    {#if names !== ''}<p>{ui('save-secrets-omitted', { names })}</p>{/if}
   {:catch problem}<p role="alert">{problem.message}</p>{/await}
 </div>
 
@@ -64,12 +46,6 @@ The download of a run's `.synod` file. It says whether the file has the recordin
     flex-wrap: wrap;
     align-items: center;
     gap: 6px 16px;
-  }
-  label {
-    display: inline-flex;
-    align-items: center;
-    gap: 6px;
-    min-height: 24px;
   }
   p {
     flex: 1 0 100%;

@@ -11,7 +11,7 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
   import { captureStem, saveAs } from '../page/download';
   import { ui } from '../i18n';
 
-  let { panel, talk }: { panel: HTMLElement; talk?: Talk } = $props();
+  let { panel, talk, includesPrivate }: { panel: HTMLElement; talk?: Talk; includesPrivate: boolean } = $props();
   const app = useApp();
   const canEncode = 'VideoEncoder' in globalThis;
   let durationS = $state(10);
@@ -46,7 +46,7 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
     };
     [clips, index] = [talk ? clipsOf(talk) : [clipAtCursor()], 0];
     try {
-      const video = await recordPanel(panel, clips, seek, signal, format);
+      const video = await recordPanel(panel, clips, seek, signal, format, includesPrivate);
       if (video !== null) saveAs(video, `${captureStem(app, clips[0]!.fromUs)}.${video.type.split('/')[1]}`);
     } catch (error) {
       app.toasts.failed(error);

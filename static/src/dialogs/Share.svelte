@@ -5,10 +5,11 @@ they share that.
 -->
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
-  import { fetchTalk, demoIdOf } from '../talks/talk';
+  import { demoIdOf } from '../talks/talk';
   import { editor } from '../talks/editor.svelte';
   import { course } from '../talks/player/course.svelte';
   import { withLesson } from '../page/address';
+  import { PrivateChoice } from '../page/private_choice.svelte';
   import { embedSearch, viewSearch } from '../page/view';
   import { describeView } from '../page/views.svelte';
   import Dialog from '../widgets/Dialog.svelte';
@@ -20,6 +21,7 @@ they share that.
   import SaveImage from './SaveImage.svelte';
   import ServerLink from './ServerLink.svelte';
   import ShareFiles from './ShareFiles.svelte';
+  import SharePrivate from './SharePrivate.svelte';
   import ShareSection from './ShareSection.svelte';
   import { publicUrl } from '../wire/root';
 
@@ -42,14 +44,7 @@ they share that.
     : publicUrl(`/r/${encodeURIComponent(run)}`, viewSearch({ ...view, at: app.timeline.instant }));
   const cursorUs = app.live || talk ? undefined : app.nowUs;
   const file = fetchLinkFile(run, cursorUs);
-  const hasNotes =
-    app.driver &&
-    fetchTalk(run, true).then(
-      (stored) => stored.talk?.steps.some(({ notes }) => notes !== ''),
-      () => false,
-    );
-  let includeNotes = $state(false);
-  const pageQuery = $derived(includeNotes ? 'include_notes=true' : '');
+  const choice = new PrivateChoice([run]);
 
   const embedQuery = (base: string): string =>
     talk ? `${base}${base && '&'}step=1` : embedSearch(view, base);
@@ -61,7 +56,8 @@ they share that.
         runs={[run]}
         description={ui(isSandbox ? 'share-here-sandbox' : talk ? 'share-here-demo' : 'share-here')}
         value={link}
-      />{/if}
+      />
+      {#if choice.contents[run]?.speaker_notes}<p>{ui('share-notes-server')}</p>{/if}{/if}
     <RunLink
       {file}
       search={viewSearch(view)}
@@ -69,22 +65,15 @@ they share that.
       description={can('network') ? ui('share-whole') : formatMessage('site', 'share-link')}
     />
   </ShareSection>
-  <SaveImage {talk} />
-  {#await hasNotes then shown}
-    {#if shown || (app.driver && app.notes.all.length > 0)}
-      <ShareSection title={ui(app.notes.all.length > 0 ? 'notes' : 'demo-notes')}>
-        <label class="row"><input type="checkbox" bind:checked={includeNotes} />{ui('share-notes')}</label>
-        {#if shown && can('network')}<p>{ui('share-notes-server')}</p>{/if}
-      </ShareSection>
-    {/if}
-  {/await}
+  <SharePrivate {choice} />
+  <SaveImage {talk} includesPrivate={choice.isIncluded} />
   <ShareFiles
     runs={[run]}
     label={(name) => ui('share-download', { file: name })}
     {embedQuery}
     {cursorUs}
-    {pageQuery}
+    {choice}
   >
-    <SaveRun {run} driver={app.driver} {cursorUs} {includeNotes} />
+    <SaveRun {run} {cursorUs} {choice} />
   </ShareFiles>
 </Dialog>

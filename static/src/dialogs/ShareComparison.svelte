@@ -7,6 +7,7 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
   import { formatMessage, ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { downloadLink, saveAs } from '../page/download';
+  import { PrivateChoice } from '../page/private_choice.svelte';
   import { embedSearch, viewSearch, type ViewDescription } from '../page/view';
   import Dialog from '../widgets/Dialog.svelte';
   import { renderFrames } from '../widgets/export/frames';
@@ -14,10 +15,11 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
   import { recordGifOfImages } from '../widgets/export/video';
   import { can } from '../wire/backend';
   import { errorText } from '../wire/request_error';
-  import { fetchLinkFile, savedLink } from '../wire/rest';
+  import { fetchLinkFile } from '../wire/rest';
   import RunLink from './RunLink.svelte';
   import ServerLink from './ServerLink.svelte';
   import ShareFiles from './ShareFiles.svelte';
+  import SharePrivate from './SharePrivate.svelte';
   import ShareSection from './ShareSection.svelte';
 
   interface Props {
@@ -35,6 +37,8 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
 
   let { link, views, runs, frames, us, endUs, show, onclose }: Props = $props();
   const app = useApp();
+  // svelte-ignore state_referenced_locally
+  const choice = new PrivateChoice(runs);
   const closed = new AbortController();
   let busy = $state(false);
   let problem = $state('');
@@ -87,6 +91,7 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
           description={formatMessage('site', 'share-side', { side: index + 1 })}
         />{/each}{/if}
   </ShareSection>
+  <SharePrivate {choice} />
   <ShareSection title={ui('share-section-image')}>
     <div class="row">
       <button
@@ -108,9 +113,9 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
     </form>
     {#if problem !== ''}<p role="alert">{problem}</p>{/if}
   </ShareSection>
-  <ShareFiles {runs} {label} embedQuery={(base, index) => embedSearch(views[index]!, base)}>
+  <ShareFiles {runs} {label} {choice} embedQuery={(base, index) => embedSearch(views[index]!, base)}>
     <div class="row">
-      {#each runs as run, index (index)}<a class="button" {...downloadLink(app, savedLink(run, undefined))}>
+      {#each runs as run, index (index)}<a class="button" {...downloadLink(app, choice.fileLink(run))}>
           {label('.synod', index)}
         </a>{/each}
     </div>

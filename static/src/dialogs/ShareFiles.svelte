@@ -8,8 +8,9 @@ The sections that a run and a comparison share: run files, offline pages, embed 
   import { formatMessage, ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { downloadLink } from '../page/download';
+  import type { PrivateChoice } from '../page/private_choice.svelte';
   import { can } from '../wire/backend';
-  import { exportLink, fetchExports, fetchLinkFile, getJson, runPath } from '../wire/rest';
+  import { fetchExports, fetchLinkFile, getJson, runPath } from '../wire/rest';
   import { publicUrl } from '../wire/root';
   import { encodeRunLink, withoutImages } from '../wire/run_link';
   import CopyField from '../widgets/CopyField.svelte';
@@ -23,13 +24,12 @@ The sections that a run and a comparison share: run files, offline pages, embed 
     embedQuery: (base: string, index: number) => string;
     /** The moment at which a live embed opens. */
     cursorUs?: number;
-    /** The query of the offline page's URL, such as its time range. */
-    pageQuery?: string;
+    choice: PrivateChoice;
     /** The controls that save the run files. */
     children: Snippet;
   }
 
-  let { runs, label, embedQuery, cursorUs, pageQuery = '', children }: Props = $props();
+  let { runs, label, embedQuery, cursorUs, choice, children }: Props = $props();
   const app = useApp();
   const formats = fetchExports();
   const isPage = (format: ExportModel): boolean => format.file.endsWith('.html');
@@ -60,11 +60,8 @@ The sections that a run and a comparison share: run files, offline pages, embed 
   const embed = embedCode();
 </script>
 
-{#snippet downloads(file: string, shown: string, query = '')}
-  {#each runs as run, index (index)}<a
-      class="button"
-      {...downloadLink(app, exportLink(run, file) + (query && `?${query}`))}
-    >
+{#snippet downloads(file: string, shown: string)}
+  {#each runs as run, index (index)}<a class="button" {...downloadLink(app, choice.exportLink(run, file))}>
       {label(shown, index)}
     </a>{/each}
 {/snippet}
@@ -74,7 +71,7 @@ The sections that a run and a comparison share: run files, offline pages, embed 
   {#await formats then all}
     {const page = $derived(all.find(isPage))}
     <div class="row">
-      {#if page !== undefined}{@render downloads(page.file, 'HTML', pageQuery)}{/if}
+      {#if page !== undefined}{@render downloads(page.file, 'HTML')}{/if}
       <p>
         {page !== undefined
           ? ui(app.talkStep ? 'share-offline-demo' : 'share-offline')

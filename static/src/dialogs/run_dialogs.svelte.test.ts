@@ -25,7 +25,8 @@ describe('Share', () => {
       'GET /runs/home/file': { synod: 3, recording: {} },
       'GET /runs/home/file?include_recording=false': { synod: 1 },
       'GET /runs/home/embed': { url: 'http://synod.test/embed' },
-      'GET /runs/home/talk?notes=true': { talk },
+      'GET /runs/home/private': { notes: 2, speaker_notes: 1, secrets: [] },
+      'GET /runs/home/file?include_notes=true': { synod: 4, recording: {} },
       ...routes,
     });
     Object.assign(page.app, state);
@@ -35,7 +36,7 @@ describe('Share', () => {
 
   it('links, embeds and exports the open run', async () => {
     const { app, link } = await share();
-    expect(shown('h2, h3')).toBe('Share this run Link Speaker notes File Offline page Embed code Data');
+    expect(shown('h2, h3')).toBe('Share this run Link Private File Offline page Embed code Data');
     expect(await valueOf(ui('share-here'))).toBe(
       `${location.origin}/r/home?at_us=${app.timeline.nowUs}&at=${app.timeline.cursorSeq}`,
     );
@@ -44,12 +45,12 @@ describe('Share', () => {
       '<iframe src="http://synod.test/embed?view=overview" width="720" height="600"></iframe>',
     );
     expect(downloads()).toEqual(['file', 'exports/run.html', 'exports/log.csv']);
-    await click(ui('share-notes'));
+    await click('Include 2 notes and the speaker notes');
     await choose('File (history.edn)');
     expect(downloads()).toEqual([
       'file?include_notes=true',
       'exports/run.html?include_notes=true',
-      'exports/history.edn',
+      'exports/history.edn?include_notes=true',
     ]);
   });
 
@@ -61,14 +62,18 @@ describe('Share', () => {
     expect(downloads()).toEqual(['file', 'exports/run.html', 'exports/log.csv']);
   });
 
-  it('saves the moment of a rewound run, and offers no notes to a viewer', async () => {
+  it('saves the moment of a rewound run, and offers no choice without private content', async () => {
     const file = 'GET /runs/home/file?cursor_us=7';
     await share(
-      { [file]: {}, [`${file}&include_recording=false`]: {} },
-      { live: false, nowUs: 7, driver: false },
+      {
+        [file]: {},
+        [`${file}&include_recording=false`]: {},
+        'GET /runs/home/private': { notes: 0, speaker_notes: 0, secrets: [] },
+      },
+      { live: false, nowUs: 7 },
     );
     expect(downloads()).toContain('file?cursor_us=7');
-    expect(shown('h3')).not.toContain('notes');
+    expect(shown('h3')).not.toContain('Private');
   });
 
   it.each([

@@ -1,6 +1,7 @@
 /** When the commands of a run were sent, and by whom. This is not in the log, so the server is asked. */
 import type { SentCommand, SentCommands } from '../contract/rest.gen';
 import { ui } from '../i18n';
+import { isPrivateHidden } from './privacy.svelte';
 
 export type Sent = SentCommands['commands'];
 
@@ -16,5 +17,7 @@ export const clockText = (stamp: string, timeStyle: 'short' | 'medium' = 'medium
     hourCycle: 'h23',
   });
 
-export const sentText = ({ sent_at, sender, student_name }: SentCommand): string =>
-  ui('sent', { time: clockText(sent_at), sender: student_name ? 'named' : sender, name: student_name ?? '' });
+export function sentText({ sent_at, sender, student_name }: SentCommand): string {
+  const name = (!isPrivateHidden() && student_name) || '';
+  return ui('sent', { time: clockText(sent_at), sender: name ? 'named' : sender, name });
+}

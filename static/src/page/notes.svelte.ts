@@ -1,13 +1,13 @@
 /** The user's notes on a run and its moments. */
 import type { NoteList, RunNote } from '../contract/rest.gen';
+import { isPrivateHidden } from '../model/privacy.svelte';
 import { hasEnclosedRun } from '../wire/offline';
 import { getJson, putJson, runPath } from '../wire/rest';
 import type { AppState } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
 
 export class RunNotes {
-  /** The note on the run, and then those on its moments in order of time. */
-  all = $state.raw<readonly RunNote[]>([]);
+  #all = $state.raw<readonly RunNote[]>([]);
   isLoaded = $state(false);
   /** By moment: what was typed but not saved, and the text that it is to replace. */
   drafts = $state<Record<string, { text: string; replaces: string }>>({});
@@ -25,8 +25,13 @@ export class RunNotes {
     return (isReadable && app.meta?.run) || '';
   }
 
+  /** The note on the run, and then those on its moments in order of time. A picture gets none by default. */
+  get all(): readonly RunNote[] {
+    return isPrivateHidden() ? [] : this.#all;
+  }
+
   textAt(atUs: number | null): string {
-    return this.all.find(({ at_us }) => at_us === atUs)?.text ?? '';
+    return this.#all.find(({ at_us }) => at_us === atUs)?.text ?? '';
   }
 
   /** Load the notes now, and whenever the viewer returns from another tab. Return a function that stops this. */
@@ -50,7 +55,7 @@ export class RunNotes {
   async #take(response: Promise<NoteList>): Promise<void> {
     const request = ++this.#requests;
     const { notes } = await response;
-    if (request === this.#requests) [this.all, this.isLoaded] = [notes, true];
+    if (request === this.#requests) [this.#all, this.isLoaded] = [notes, true];
   }
 }
 

@@ -20,6 +20,7 @@ Asks for confirmation, and then deletes runs.
   let { runs, nameOf, onclose }: Props = $props();
   const app = useApp();
   const talks = $derived(runs.filter((run) => run.is_talk));
+  const noteCount = $derived(runs.reduce((sum, run) => sum + (run.note_count ?? 0), 0));
   let busy = $state(false);
   let problem = $state('');
 
@@ -46,6 +47,7 @@ Asks for confirmation, and then deletes runs.
   <p>{ui('runs-delete-warning')}</p>
   <p>{compareText('links-outlast')}</p>
   {#if talks.length > 0}<p><b>{ui('talk-delete-warning', { count: talks.length })}</b></p>{/if}
+  {#if noteCount > 0}<p><b>{ui('runs-delete-notes', { count: noteCount })}</b></p>{/if}
   <div>
     <button class="button delete" disabled={busy} onclick={deleteAll}>{ui('runs-delete')}</button>
     <button class="button" disabled={busy} onclick={onclose}>{ui('cancel')}</button>
@@ -55,6 +57,7 @@ Asks for confirmation, and then deletes runs.
     {#each new Set([...talks, ...runs]) as run (run.run)}<li>
         {#if run.is_talk}<b>{ui('talk-label')} · {run.default_name}</b>{:else}{nameOf(run)}{/if}
         <small>{run.run}</small>
+        {#if run.note_count}<b>{ui('private-notes', { count: run.note_count })}</b>{/if}
       </li>{/each}
   </ul>
 </Dialog>

@@ -6,23 +6,31 @@ The files that a run can be saved as, by purpose.
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { downloadLink } from '../page/download';
+  import { PrivateChoice } from '../page/private_choice.svelte';
+  import IncludePrivate from '../widgets/IncludePrivate.svelte';
   import { errorText } from '../wire/request_error';
-  import { exportLink, fetchExports } from '../wire/rest';
+  import { fetchExports } from '../wire/rest';
   import SaveRun from '../dialogs/SaveRun.svelte';
   import { byPurpose } from './scene';
 
-  let { run, driver }: { run: string; driver: boolean } = $props();
+  let { run }: { run: string } = $props();
+  // svelte-ignore state_referenced_locally
+  const choice = new PrivateChoice([run]);
   const app = useApp();
 </script>
 
+<IncludePrivate {choice} />
 <dl>
   <dt>{ui('save-synod')}</dt>
-  <dd><SaveRun {run} {driver} /></dd>
+  <dd><SaveRun {run} {choice} /></dd>
   {#await fetchExports() then exports}
     {#each byPurpose(exports) as [about, files] (about)}
       <dt>{about}</dt>
       <dd>
-        {#each files as file (file)}<a class="button small" {...downloadLink(app, exportLink(run, file))}>
+        {#each files as file (file)}<a
+            class="button small"
+            {...downloadLink(app, choice.exportLink(run, file))}
+          >
             {file}
           </a>{/each}
       </dd>
@@ -33,6 +41,9 @@ The files that a run can be saved as, by purpose.
 </dl>
 
 <style>
+  dl:not(:first-child) {
+    margin-top: var(--s-2);
+  }
   dd {
     display: flex;
     flex-wrap: wrap;

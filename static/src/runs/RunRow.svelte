@@ -204,7 +204,7 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
     {:else if opened === 'note'}
       <NoteDialog {notes} atUs={null} onclose={close} />
     {:else if opened === 'files'}
-      <Dialog title={ui('save-as')} onclose={close}><Downloads {run} driver={controls} /></Dialog>
+      <Dialog title={ui('save-as')} onclose={close}><Downloads {run} /></Dialog>
     {:else if opened === 'warnings'}
       <Dialog {title} onclose={close}><ReplayWarnings {run} /></Dialog>
     {/if}

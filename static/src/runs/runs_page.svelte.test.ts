@@ -15,7 +15,7 @@ import { ownCluster } from '../page/own_cluster.svelte';
 import { compareText } from '../page/repeat';
 import LeaderStrip from './LeaderStrip.svelte';
 import Runs from './Runs.svelte';
-import SaveRun from '../dialogs/SaveRun.svelte';
+import Downloads from './Downloads.svelte';
 import SummaryLines from './SummaryLines.svelte';
 
 const runOf = (run: string, fields = {}) => ({
@@ -255,6 +255,12 @@ describe('the list', () => {
     expect(shown(`[data-run=b] [role=status]${style}`)).toBe(text);
   });
 
+  it('says which notes are deleted with the runs', async () => {
+    await list({ 'GET /runs': { runs: [runOf('a', { note_count: 2 }), runOf('b', { note_count: 1 })] } });
+    for (const name of ['Select all', 'Delete 2 runs']) await click(name);
+    expect(shown('dialog b')).toBe('This also deletes 3 notes. 2 notes 1 note');
+  });
+
   it.each([
     ['Cancel', {}, 0, ''],
     ['Delete', {}, 2, ''],
@@ -317,32 +323,48 @@ it.each([
   expect(attributes('.outage', 'style')).toEqual(outages);
 });
 
-describe('the run file', () => {
-  const secrets = { omitted_secrets: ['default/db', 'shop/key'], recording: {} };
+describe('Save as', () => {
+  const NOTHING = { notes: 0, speaker_notes: 0, secrets: [] };
+  const file = { omitted_secrets: ['default/db', 'shop/key'], recording: {} };
   const KEPT = 'The file keeps the recording, so every later release shows it as it is now.';
-  const OMITTED = 'The values of these Secrets are omitted: db, shop/key';
+
+  async function saveAs(routes: object): Promise<void> {
+    const exports = [{ file: 'replay.html', about: 'Page' }];
+    const known = { 'GET /exports': { exports }, 'GET /runs/a/private': NOTHING, 'GET /runs/a/file': file };
+    await (await openPage({ ...known, ...routes })).show(Downloads, { run: 'a' });
+  }
 
   it.each([
-    [{}, true, `Download a.synod ${ui('share-file-replayed')}`],
-    [secrets, false, `Download a.synod ${KEPT} ${OMITTED}`],
-    [secrets, true, `Download a.synod ${KEPT} Include Secret values ${OMITTED}`],
-    [refusal(), true, 'Refused.'],
-  ])('describes %j (driver: %s)', async (file, driver, text) => {
-    await (await openPage({ 'GET /runs/a/file': file })).show(SaveRun, { run: 'a', driver });
-    expect(shown()).toBe(text);
+    [{}, `Download a.synod ${ui('share-file-replayed')}`],
+    [file, `Download a.synod ${KEPT} The values of these Secrets are omitted: db, shop/key`],
+    [refusal(), 'Refused.'],
+  ])('describes the file %j', async (response, text) => {
+    await saveAs({ 'GET /runs/a/file': response });
+    expect([shown('.save'), shown('label')]).toEqual([text, '']);
   });
 
   it.each([
-    [{}, ''],
-    [secrets, ' This run has no values for these Secrets: db, shop/key'],
-    [refusal(), ' Refused.'],
-  ])('includes Secrets only on request: %j', async (file, text) => {
-    await (
-      await openPage({ 'GET /runs/a/file': secrets, 'GET /runs/a/file?include_secrets=true': file })
-    ).show(SaveRun, { run: 'a', driver: true });
-    expect(attributes('a', 'href')).toEqual(['/api/v1/runs/a/file']);
-    await click('Include Secret values');
-    expect(attributes('a', 'href')).toEqual(['/api/v1/runs/a/file?include_secrets=true']);
-    expect(shown('p')).toBe(`${KEPT} ${ui('save-secrets-included')}${text}`);
+    [{ notes: 1 }, 'Include 1 note', '?include_notes=true', '?include_notes=true'],
+    [
+      { secrets: ['default/db', 'shop/key'] },
+      'Include Secret values (db, shop/key)',
+      '?include_secrets=true',
+      '',
+    ],
+    [
+      { speaker_notes: 2, secrets: [...'abcd'] },
+      'Include the speaker notes and the values of 4 Secrets',
+      '?include_secrets=true&include_notes=true',
+      '?include_notes=true',
+    ],
+  ])('includes %j only by one choice', async (content, label, ofFile, ofPage) => {
+    await saveAs({
+      'GET /runs/a/private': { ...NOTHING, ...content },
+      [`GET /runs/a/file${ofFile}`]: { recording: {} },
+    });
+    const links = () => attributes('a', 'href').map((href) => href!.replace('/api/v1/runs/a/', ''));
+    expect(links()).toEqual(['file', 'exports/replay.html']);
+    await click(label);
+    expect([links(), shown('p')]).toEqual([[`file${ofFile}`, `exports/replay.html${ofPage}`], KEPT]);
   });
 });

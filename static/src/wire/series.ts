@@ -46,7 +46,11 @@ export async function loadSeries(
 }
 
 /** Return the series of a slide's chart. A recording has the same responses as a server, by this exact path. */
-export function loadSlideChart(run: string, { name, scope, span_us }: StepChart, atUs: number): Promise<Series> {
+export function loadSlideChart(
+  run: string,
+  { name, scope, span_us }: StepChart,
+  atUs: number,
+): Promise<Series> {
   const id = `name=${encodeURIComponent(name)}&scope=${encodeURIComponent(scope)}`;
   return getJson(`${runPath(run)}/slide-chart?${id}&span_us=${span_us}&at_us=${atUs}`);
 }

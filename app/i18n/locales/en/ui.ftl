@@ -357,8 +357,18 @@ ui-note-delete = Delete
 ui-note-current = It now reads: { $text }
 ui-note-deleted = It has been deleted.
 ui-note-others = Other notes
-ui-share-notes = Include them in the offline page and the run file
-ui-share-notes-server = Anyone who can control this server can read them and edit the talk. Without tokens, that is anyone with the link.
+ui-private = Private
+ui-private-include = Include { $items }
+ui-private-notes = { $count ->
+    [one] 1 note
+   *[other] { $count } notes
+  }
+ui-private-speaker-notes = the speaker notes
+ui-private-names = students' names
+ui-private-secrets = Secret values ({ $names })
+ui-private-secrets-many = the values of { $count } Secrets
+ui-private-about = This applies to all that you save below, and never to links or embeds.
+ui-share-notes-server = Anyone who can control this server can read the speaker notes and edit the talk. Without tokens, that is anyone with the link.
 ui-share-here-sandbox = Link to this moment. Other students can open it only while this sandbox is on the projector:
 ui-share-section-link = Link
 ui-share-section-image = Image or video
@@ -373,17 +383,14 @@ ui-share-offline-unavailable = This server was built without the offline page.
 ui-share-format = Data format
 ui-share-file = The file keeps the recording, so every later release shows it as it is now.
 ui-share-file-replayed = The file cannot hold this recording. It will be replayed, and a later release may show other events.
-ui-save-secrets = Include Secret values
 ui-save-secrets-omitted = The values of these Secrets are omitted: { $names }
-ui-save-secrets-included = The file contains Secret values. Anyone who has it can read them.
-ui-save-secrets-missing = This run has no values for these Secrets: { $names }
 ui-replay-title = Replay warnings
 ui-replay-run = Run { $run }
 ui-replay-warnings = { $count } replay { $count ->
     [one] warning
    *[other] warnings
   }
-ui-share-whole = Self-contained link, without Secret values. On another server, paste it under Runs:
+ui-share-whole = Self-contained link. On another server, paste it under Runs:
 ui-share-link-replayed = This link is replayed, so a later release may show other events. To keep the talk, download the file.
 ui-share-embed = For a page whose origin is in SYNOD_EMBED_ORIGINS. It gives read-only access to this run only:
 ui-share-part = Area
@@ -1105,6 +1112,10 @@ ui-events-loading = Loading events ...
 ui-runs-none = No recorded runs yet.
 ui-runs-search = Search by name or by what happened
 ui-runs-delete-warning = This cannot be undone. Branches of a deleted run keep their whole history.
+ui-runs-delete-notes = { $count ->
+    [one] This also deletes 1 note.
+   *[other] This also deletes { $count } notes.
+  }
 ui-runs-delete-count = Delete { $count } { $count ->
     [one] run
    *[other] runs

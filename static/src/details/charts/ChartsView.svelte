@@ -108,12 +108,15 @@ The Charts view: the charts that fit the run and those that the viewer added, an
     subject = id;
   }
 
-  async function save(format: 'png' | 'svg' | 'csv'): Promise<void> {
+  async function save(format: 'png' | 'svg' | 'csv', includesPrivate: boolean): Promise<void> {
     try {
       const name = `${captureStem(app, bounds[1])}-charts.${format}`;
       if (format === 'csv') return saveAs(await fetchFile(seriesCsvPath(app.meta!.run, query())), name);
       const { renderPng, renderSvg } = await import('../../widgets/export/image');
-      saveAs(await (format === 'png' ? renderPng : renderSvg)(sheet!, summary!.caption()), name);
+      saveAs(
+        await (format === 'png' ? renderPng : renderSvg)(sheet!, summary!.caption(), includesPrivate),
+        name,
+      );
     } catch (error) {
       app.toasts.failed(error);
     }

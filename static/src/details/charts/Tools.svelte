@@ -5,8 +5,10 @@ The menus of the Charts view: its range, a chart to add, and its exports.
 <script lang="ts">
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
+  import { PrivateChoice } from '../../page/private_choice.svelte';
   import ContextMenu, { type MenuItem } from '../../widgets/ContextMenu.svelte';
   import Icon from '../../widgets/Icon.svelte';
+  import IncludePrivate from '../../widgets/IncludePrivate.svelte';
   import AddChart from './AddChart.svelte';
   import { chartText } from './catalog';
   import { rangeParameter, rangeText, WHOLE_RUN, type Range } from './range';
@@ -15,12 +17,14 @@ The menus of the Charts view: its range, a chart to add, and its exports.
     range: Range;
     onzoom: (factor: number) => void;
     onadd: (id: string) => void;
-    onexport: (format: 'png' | 'svg' | 'csv') => void;
+    onexport: (format: 'png' | 'svg' | 'csv', includesPrivate: boolean) => void;
   }
 
   let { range = $bindable(), onzoom, onadd, onexport }: Props = $props();
   const RANGES = [WHOLE_RUN, ...[60, 600, 3600].map((seconds) => ({ lastUs: seconds * 1e6 }))];
   const app = useApp();
+  const choice = new PrivateChoice([]);
+  const notes = $derived(app.notes.all.filter(({ at_us }) => at_us !== null).length);
   let open = $state.raw<{ menu: 'range' | 'add' | 'export'; anchor: Element }>();
 
   const opener = (menu: 'range' | 'add' | 'export') => ({
@@ -32,6 +36,11 @@ The menus of the Charts view: its range, a chart to add, and its exports.
   });
   const onclose = (): void => (open = undefined);
 
+  // Like a dialog, the menu opens without private content.
+  $effect(() => {
+    if (open) choice.isIncluded = false;
+  });
+
   const rangeItems = (): MenuItem[] => [
     ...RANGES.map((one) => ({
       label: rangeText(one),
@@ -42,11 +51,15 @@ The menus of the Charts view: its range, a chart to add, and its exports.
     { label: ui('zoom-out'), key: '-', keepsOpen: true, run: () => onzoom(2) },
   ];
   const exportItems = (): MenuItem[] => [
-    { label: ui('share-image-save'), run: () => onexport('png') },
-    { label: ui('share-svg-save'), run: () => onexport('svg') },
-    ...(app.connection === 'none' ? [] : [{ label: chartText('export-csv'), run: () => onexport('csv') }]),
+    { label: ui('share-image-save'), run: () => onexport('png', choice.isIncluded) },
+    { label: ui('share-svg-save'), run: () => onexport('svg', choice.isIncluded) },
+    ...(app.connection === 'none'
+      ? []
+      : [{ label: chartText('export-csv'), run: () => onexport('csv', choice.isIncluded) }]),
   ];
 </script>
+
+{#snippet include()}<IncludePrivate {choice} onScreen={{ notes }} />{/snippet}
 
 <button {...opener('range')}>{rangeText(range)}<Icon name="chevron" size={14} /></button>
 <button {...opener('add')}><Icon name="plus" size={14} />{chartText('add')}</button>
@@ -57,5 +70,6 @@ The menus of the Charts view: its range, a chart to add, and its exports.
   </ContextMenu>
 {:else if open}
   {const items = $derived(open.menu === 'range' ? rangeItems() : exportItems())}
-  <ContextMenu title={chartText(open.menu)} anchor={open.anchor} {items} {onclose} />
+  {const children = $derived(open.menu === 'export' && notes > 0 ? include : undefined)}
+  <ContextMenu title={chartText(open.menu)} anchor={open.anchor} {items} {onclose} {children} />
 {/if}

@@ -18,7 +18,7 @@ When the command behind an open row of Events was sent, and by whom. Other rows 
 {#if run}
   {#await fetchSenders(run, atUs) then sent}
     {const command = $derived(commandOf(sent, props.seq, atUs))}
-    {#if command}<p>{sentText(command)}</p>{/if}
+    {#if command}<p data-student-name={command.student_name ? '' : undefined}>{sentText(command)}</p>{/if}
   {/await}
 {/if}
 

@@ -1,6 +1,7 @@
 /** Exports a panel as an image for slides, with the cluster's caption below it. */
 import { tick } from 'svelte';
 import { ui } from '../../i18n';
+import { withPrivacy } from '../../model/privacy.svelte';
 import { coloursOf, type Colours } from '../colours';
 import { raisePixelRatio, recordDrawing } from '../canvas.svelte';
 import { PagePainter } from './page_painter';
@@ -20,23 +21,25 @@ export const visiblePanels = (): HTMLElement[] =>
 
 export const nextFrame = (): Promise<unknown> => new Promise((resolve) => requestAnimationFrame(resolve));
 
-/** Run `work` with all canvases drawn at export resolution. */
-export async function atExportResolution<T>(work: () => Promise<T>): Promise<T> {
-  const restore = raisePixelRatio(RATIO);
-  try {
-    await tick();
-    // Wait for the animated views, which redraw once per animation frame.
-    await nextFrame();
-    await nextFrame();
-    return await work();
-  } finally {
-    restore();
-  }
+/** Prepare the page for a picture or a video, and run `work`. Canvases get the export resolution, and private content is hidden unless it is included. */
+export function whileCapturing<T>(includesPrivate: boolean, work: () => Promise<T>): Promise<T> {
+  return withPrivacy(includesPrivate, async () => {
+    const restore = raisePixelRatio(RATIO);
+    try {
+      await tick();
+      // Wait for the animated views, which redraw once per animation frame.
+      await nextFrame();
+      await nextFrame();
+      return await work();
+    } finally {
+      restore();
+    }
+  });
 }
 
 /** Render a panel as a PNG at twice its on-screen size. `caption` replaces the page's. */
-export const renderPng = (panel: HTMLElement, caption?: string): Promise<Blob> =>
-  atExportResolution(async () => blobOf(await rasterise(panel, layOut(panel, caption), RATIO), 'image/png'));
+export const renderPng = (panel: HTMLElement, caption?: string, includesPrivate = false): Promise<Blob> =>
+  whileCapturing(includesPrivate, async () => blobOf(await rasterise(panel, layOut(panel, caption), RATIO), 'image/png'));
 
 /** Draw a panel and its caption with `scale` pixels per CSS pixel. */
 export async function rasterise(panel: HTMLElement, sheet: Sheet, scale: number): Promise<HTMLCanvasElement> {
@@ -67,7 +70,10 @@ async function bitmapsOf(panel: HTMLElement): Promise<Map<Element, HTMLCanvasEle
 }
 
 /** Render a panel as an SVG with vector shapes and real text. */
-export async function renderSvg(panel: HTMLElement, caption?: string): Promise<Blob> {
+export const renderSvg = (panel: HTMLElement, caption?: string, includesPrivate = false): Promise<Blob> =>
+  whileCapturing(includesPrivate, () => drawSvg(panel, caption));
+
+async function drawSvg(panel: HTMLElement, caption?: string): Promise<Blob> {
   const bitmaps = await bitmapsOf(panel);
   const ruler = document.createElement('canvas').getContext('2d')!;
   const { drawn, stop } = recordDrawing((width, height) => new SvgBrush(width, height, ruler));

@@ -1,6 +1,6 @@
 /** Records a panel as a slide-sized video or GIF, with a caption. Frames are drawn one by one, however long each takes. */
 import { ui } from '../../i18n';
-import { atExportResolution, layOut, nextFrame, rasterise } from './image';
+import { layOut, nextFrame, rasterise, whileCapturing } from './image';
 
 /** Frames are held in memory, so a recording that would exceed `framesMax` gets a lower frame rate. */
 const FORMATS = {
@@ -34,6 +34,7 @@ export async function recordPanel(
   seek: Seek,
   cancelled: AbortSignal,
   format: Format,
+  includesPrivate = false,
 ): Promise<Blob | null> {
   const { cssText } = panel.style;
   const width = Math.max(SLIDE.minWidth, innerWidth);
@@ -66,7 +67,7 @@ export async function recordPanel(
     );
   };
   try {
-    return await atExportResolution(() => recordImages(clips, imageAt, cancelled, format));
+    return await whileCapturing(includesPrivate, () => recordImages(clips, imageAt, cancelled, format));
   } finally {
     panel.style.cssText = cssText;
   }
