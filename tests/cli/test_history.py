@@ -8,6 +8,8 @@ from typing import Any
 import pytest
 from flask import Flask
 
+from app.formats.note import Note
+from app.history.notes import Notes
 from tests.cli.serving import serving
 
 SCRIPT = '{"at_us": 10000000, "command": {"type": "kill-node", "node": "s1"}}'
@@ -46,6 +48,8 @@ def test_a_scripted_run_has_the_summary_of_its_simulation(app: Flask, cli: Any) 
         assert runs("log", "--run", run, "--from", "1h").output == ""
         assert "earlier than --from" in runs("log", "--run", run, "--from", "2s", "--to", "1s").stderr
         assert "--yes" in runs("delete", run).stderr
+        Notes(app.extensions["synod"].runs.database).add(run, [Note(None, "Mine")])
+        assert f"Run {run} has notes" in runs("delete", run).stderr
         assert "missing" in runs("delete", run, "missing", "--yes").stderr
         assert found() == [run]
         filtered = cli("runs", "list", "--action", "kill", "--max-downtime", "1m", "--search", "paxos")

@@ -3,6 +3,7 @@
 import pytest
 from msgspec import to_builtins
 from msgspec.json import decode, encode
+from msgspec.structs import replace
 from sqlalchemy import delete, update
 
 from app.history.models import ReportState, Run, SeriesMinute, SeriesSeconds, Summary
@@ -61,11 +62,12 @@ def stored(recording, query, reader=None, limit_s=float("inf")):
     return reader.read(run, recording.world.now_us, query, budget(limit_s))
 
 
-def of_log(recording, query):
+def of_log(recording, query, until_us=None):
     chunks = Reader(recording.archive.database).chunks(recording.run, 0)
     entries = [entry for chunk in chunks for entry in decode_entries(chunk.data, pytest.fail)]
     timeout_us = recording.world.scenario.clients.session.timeout_us
-    return series_from(entries, timeout_us, recording.world.now_us, query)
+    until_us = until_us or recording.world.now_us
+    return series_from([entry for entry in entries if entry.at_us <= until_us], timeout_us, until_us, query)
 
 
 def assert_equals_log(recording):
@@ -117,6 +119,24 @@ def test_reading_of_a_log_continues_with_the_next_request_and_with_the_run(archi
     assert answers[-1].metrics == of_log(source, query).metrics
     play(source, 133, {})
     assert stored(source, query, reader).metrics == of_log(source, query).metrics
+
+
+def test_series_until_a_moment_is_that_of_the_log_that_ends_there(archive, source):
+    def until(at_us, query):
+        return series_reader(archive).read_until(archive.get("r1"), at_us, query)
+
+    # The moment of a kill, one within its outage, the end of a minute, and one within a later second.
+    for at_us in (55 * SECOND, 56_300_000, 120 * SECOND, 127_654_321):
+        for span_us, points in ((at_us, 120), (at_us, 3), (30 * SECOND, 120), (2 * SECOND, 120)):
+            query = SeriesQuery(ALL, at_us - span_us, at_us + 1, points)
+            found, expected = (
+                replace(one, charts=[]) for one in (until(at_us, query), of_log(source, query, at_us))
+            )
+            assert encode(found) == encode(expected), query
+    query = SeriesQuery(("writes",), 0, 127_654_322, points=3)
+    whole = until(127_654_321, query)
+    trim(source, 100)
+    assert until(127_654_321, query) == whole
 
 
 def test_offline_page_shows_its_own_time_and_stores_nothing(archive):

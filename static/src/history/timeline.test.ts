@@ -415,3 +415,15 @@ it.each([undefined, 200])('returns an earlier state without moving the cursor, k
   for (const [kind, entities] of Object.entries(foldUpTo(run.entries, 150))) expect(Object.fromEntries(state!.kind(kind))).toEqual(entities);
   expect([timeline.cursorSeq, timeline.entry(151)]).toEqual([cursorSeq, run.entries[151]]);
 });
+
+it('hides the key events before the start of a talk, including those that arrive later, and shows them again', () => {
+  const { timeline } = live(3);
+  const marks = [1, 2, 3].map((seq) => ({ seq, atUs: seq * SECOND, tag: '', fields: {} }));
+  timeline.landmarks = [];
+  timeline.beginAt(2 * SECOND);
+  expect(timeline.landmarks).toEqual([]);
+  timeline.mergeHistory(marks, []);
+  expect(timeline.landmarks).toEqual(marks.slice(1));
+  timeline.beginAt(0);
+  expect(timeline.landmarks).toEqual(marks);
+});

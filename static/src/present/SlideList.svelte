@@ -5,7 +5,7 @@ The editor's thumbnails. They are selected as in any list, and reordered by drag
 <script lang="ts">
   import type { DraftTalk } from '../talks/draft_talk.svelte';
   import { imageOf, slideText } from '../talks/slide';
-  import { changeText, plainCaption, textOf } from '../talks/talk';
+  import { changeText, nameOfStep, textOf } from '../talks/talk';
   import ContextMenu from '../widgets/ContextMenu.svelte';
   import Icon from '../widgets/Icon.svelte';
   import type { SlideActions } from './slide_actions.svelte';
@@ -144,7 +144,7 @@ The editor's thumbnails. They are selected as in any list, and reordered by drag
         {index + 1}
         {#if warning}<span class="warning"><Icon name="warning" size={14} /></span>{/if}
       </p>
-      <span class="sr">{textOf(step.heading ?? '') || plainCaption(step)}</span>
+      <span class="sr">{nameOfStep(step)}</span>
       <div class="card"><Thumbnail {step} image={imageOf(draft.talk, step)} isEdited /></div>
     </div>
   {/each}

@@ -3,7 +3,7 @@ import type { StepSides, StepSubject, Talk, TalkStep } from '../contract/rest.ge
 import { formatMessage, listText, termName, type FieldsOf } from '../i18n';
 import { isOngoing, type Episode } from '../model/report';
 import { nodesOf, type Entities } from '../model/state';
-import { plainCaption, textOf } from './talk';
+import { nameOfStep, textOf } from './talk';
 
 export type Part = StepSides['part'];
 
@@ -116,4 +116,4 @@ export const subjectText = (subject: StepSubject): string =>
 
 /** Name a step in a list. */
 export const stepName = ({ steps }: Talk, index: number): string =>
-  `${index + 1}. ${textOf(steps[index]!.heading ?? '') || plainCaption(steps[index]!)}`;
+  `${index + 1}. ${nameOfStep(steps[index]!)}`;

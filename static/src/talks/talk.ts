@@ -27,6 +27,13 @@ const translations = (text: Text) => ({ en: textOf(text, 'en'), zh: textOf(text,
 export const plainCaption = (step: TalkStep, language?: string): string =>
   plainTextOf(step, textOf(step.caption, language));
 
+/** A list names all slides at once, so it must not parse the whole of each caption. */
+const NAME_CHARS = 300;
+
+/** Return a step's heading, or else the start of its caption without markup. */
+export const nameOfStep = (step: TalkStep): string =>
+  textOf(step.heading ?? '') || plainTextOf(step, textOf(step.caption).slice(0, NAME_CHARS));
+
 /** Return a step's words for wherever its slide is not drawn. Those of a text slide include its heading. */
 export const wordsOf = (step: TalkStep, language?: string): string =>
   [step.text_only && textOf(step.heading ?? '', language), plainCaption(step, language)]
