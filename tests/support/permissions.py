@@ -57,6 +57,7 @@ RUN_READS = {"GET /embed/<run>", f"GET {API}/runs/<run>", f"POST {API}/runs/<run
         "senders",
         "series",
         "series.csv",
+        "slide-chart",
         "summary",
         "talk",
         "manifests/<seq>",

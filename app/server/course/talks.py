@@ -158,9 +158,10 @@ class TalkService:
 
     def _first_seq(self, run: str, talk: Talk) -> int:
         """Return where a recording begins. That of a copy begins where the original's does."""
-        start_us = talk.past.start_us if talk.past else talk.first_us - CONTEXT_US
-        if talk.past:  # A replay has its keyframes at other moments.
-            add_keyframe(self._reader, run, start_us)
+        start_us = talk.first_us - CONTEXT_US
+        if talk.past:
+            start_us = talk.past.start_us or -1  # A keyframe at time 0 follows the first entries.
+            add_keyframe(self._reader, run, start_us)  # A replay has its keyframes at other moments.
         return max(0, self._reader.starting_keyframe(run, at_us=start_us).seq)
 
     def _with_past(self, talk: Talk, recording: str, run: str, source: str = "") -> Talk:

@@ -102,7 +102,7 @@ def run_file_api(synod: Synod) -> Any:
         return response
 
     @api.get("/runs/<run>/private", responses={200: PrivateContent})
-    @run_readers
+    @watchers
     def get_private_content(path: RunPath) -> Response:
         """List what `include_notes` and `include_secrets` add to a copy. Without the drive role, that is nothing."""
         runs, content = synod.runs, private.PrivateContent()
