@@ -172,8 +172,7 @@ def delete(server: Server, runs: tuple[str, ...], yes: bool) -> None:
         if not run:
             raise CliError(sentence(translate("refused-run-unknown", run='""')))
         paths[run] = server.run_path()
-        private = server.request("GET", f"{paths[run]}/private")
-        if private["notes"] or private["speaker_notes"]:
+        if server.request("GET", f"{paths[run]}/private")["notes"]:
             warn(translate("cli-delete-notes", run=run))
     if not yes and not sys.stdin.isatty():
         raise CliError(translate("cli-delete-needs-yes"))

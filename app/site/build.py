@@ -20,6 +20,7 @@ from app.formats.chunks import unpack
 from app.formats.talk import Talk
 from app.history.exports.replay import SCRIPT, style_sheet
 from app.history.report_progress import decode_entries
+from app.history.slide_charts import charts_of, query_of
 from app.i18n import translate
 from app.i18n.language import LANGUAGES, use_locale
 from app.i18n.old_browser import notice_html
@@ -49,7 +50,6 @@ from app.vocabulary.ids import SECOND
 from app.world.report.reporter import Reporter
 from app.world.report.series.build import series_from
 from app.world.report.series.recording import recorded_series, recorder_of_recording
-from app.world.report.series.slides import charts_of, query_of
 
 Plain = dict[str, Any]
 ROOT = Path(__file__).parents[2]

@@ -39,7 +39,7 @@ ROWS = {
     "Log reads and exports": """
         list_entries get_keyframe list_landmarks list_verdicts get_command_result export_run save_run get_difference
         get_score get_exercise list_leaders get_summary get_series download_series
-        list_senders list_notes put_note create_talk put_talk get_draft
+        get_slide_chart get_private_content list_senders list_notes put_note create_talk put_talk get_draft
     """,
     "Analyses": """
         verify_run list_operations why balance begin_comparison begin_search fan_out list_cluster_targets

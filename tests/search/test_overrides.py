@@ -107,7 +107,7 @@ def test_finding_keeps_its_overrides() -> None:
             {"quorum": 1},
             "Invalid scenario: reads must be one of: log, read-index, lease \\(got 'quorum'\\) - at `\\$.search`.",
         ),
-        ({"log": 0}, ">= 1"),
+        ({"log": 0}, "at least 1"),
     ],
 )
 def test_invalid_read_modes_are_rejected(reads: dict[str, int], message: str) -> None:

@@ -1,4 +1,4 @@
-"""A copy has private content only by choice, and everything else whole. The browser's copies have a test of this name too."""
+"""A copy has private content only by choice, and everything else whole."""
 
 import json
 import re

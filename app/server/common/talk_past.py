@@ -14,6 +14,7 @@ from app.formats.talk import CHART_BYTES_MAX, StepChart, Talk, TalkPast
 from app.history.archive import Archive, StoredRun
 from app.history.reader import Reader
 from app.history.series import SeriesReader
+from app.history.slide_charts import chart_key, charts_of, query_of
 from app.history.summaries import Summaries
 from app.history.talks import Talks
 from app.i18n import translate
@@ -22,7 +23,6 @@ from app.runs.info import field_of, is_talk
 from app.vocabulary.ids import SECOND
 from app.world.report.series.axis import POINTS_MAX
 from app.world.report.series.model import Series
-from app.world.report.series.slides import chart_key, charts_of, query_of
 from app.world.wire import is_same_entry
 
 CONTEXT_US = 120 * SECOND

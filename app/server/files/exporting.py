@@ -17,6 +17,7 @@ from app.history.notes import Notes
 from app.history.reader import Reader
 from app.history.senders import sent_commands
 from app.history.series import series_for_page
+from app.history.slide_charts import charts_of
 from app.history.talks import Talks
 from app.history.whole_reader import WholeReader
 from app.i18n import translate
@@ -25,7 +26,6 @@ from app.server.common.errors import RefusedError
 from app.server.common.talk_past import SlideCharts
 from app.server.common.verdicts import checks, verdicts
 from app.server.files.run_file import end_us_of
-from app.world.report.series.slides import charts_of
 from app.world.wire import entry_as_dict
 
 VERDICTS_MAX = 1_000

@@ -14,7 +14,7 @@ from app.server.service import Synod
 from app.web.access import run_readers
 from app.web.api import blueprint
 from app.web.api.history import json_response
-from app.web.api.models import Query, RunPath, Seq
+from app.web.api.models import SEQ_MAX, Query, RunPath, Seq
 from app.web.api.structs import model_of
 from app.world.report.series import model
 from app.world.report.series.axis import POINTS, SeriesQuery
@@ -50,12 +50,12 @@ class SeriesParameters(Query):
 
 
 class SlideChartParameters(Query):
-    """name, scope, span_us: the `chart` of a talk's step. at_us: its moment."""
+    """name, scope, span_us: the `chart` of a talk's step. at_us: its moment, by default the end of the run."""
 
-    name: str = Field(max_length=NAME_MAX)
+    name: str = Field("writes", max_length=NAME_MAX)
     scope: str = Field("", max_length=NAME_MAX)
     span_us: Seq = 0
-    at_us: Seq
+    at_us: Seq = SEQ_MAX
 
 
 def series_api(synod: Synod) -> Any:
