@@ -107,7 +107,7 @@ def test_one_choice_applies_to_everything_that_a_dialog_saves(
         page.locator("[data-private-choice] input").check()
         yield True
 
-    page.goto(f"{room.url}/r/{run}?view=overview&at_us=189900000")  # A GIF from here has one frame.
+    page.goto(f"{room.url}/r/{run}?view=overview&at_us=279900000")  # A GIF from here has one frame.
     settled(page).locator("[data-stream] [data-outcome] > button").last.click()
     expect(page.locator("[data-stream]")).to_contain_text(NAME)
     button(page, "ui-nav-share").click()

@@ -61,8 +61,8 @@ WITHOUT_A_RUN = """
 """
 """The files that save or copy something else: a measurement, a link to join or to practise, or a kubeconfig."""
 
-KILLED_S, END_S = 185, 190
-"""A talk about this moment lacks the start of its run."""
+KILLED_S, END_S = 275, 280
+"""A talk about this moment lacks the start of its run, wherever the keyframes fall."""
 SLIDES: list[dict[str, Any]] = [
     {"text_only": True, "format": "markdown", "caption": "A quorum has $n/2+1$ **nodes**"},
     {"notes": SPEAKER_NOTE, "subject": {"parts": ["replicas", "log"]}},
@@ -75,7 +75,7 @@ SLIDES: list[dict[str, Any]] = [
 ]
 TALK = {
     "title": "Copies",
-    "steps": [{"at_us": 188_400_000, "caption": "Look.", "play_us": 0} | slide for slide in SLIDES],
+    "steps": [{"at_us": 278_400_000, "caption": "Look.", "play_us": 0} | slide for slide in SLIDES],
 }
 
 
