@@ -40,6 +40,7 @@ SERVER_WAYS = {
     "/class/questions.csv": Way("", "", "class/Questions.svelte"),
 }
 """By path. A relative one belongs to a run."""
+MOVED_DATABASE = Way("early note speaker name secret", "")
 COMMAND_WAYS = {"synod": SERVER_WAYS["file"], "html": SERVER_WAYS["exports/replay.html"]}
 """By option of `synod runs export`."""
 BROWSER_WAYS = {

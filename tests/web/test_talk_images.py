@@ -85,6 +85,7 @@ def test_only_a_request_that_returns_pictures_reads_them(
     for path in ("/runs", "/runs?search=pictures", "/talks", f"/runs/{run}"):
         assert run in str(api(f"GET {path}"))
     assert api(f"PUT /runs/{run}/talk", revision=1, talk=talk_with("a") | {"title": "New"})["revision"] == 2
+    assert api(f"GET /runs/{run}/private")["speaker_notes"] == 0
     read.assert_not_called()
     api(f"GET /runs/{run}/talk")
     read.assert_called_once()

@@ -7,14 +7,18 @@ from io import BytesIO
 import pytest
 from msgpack import Unpacker
 
+from app.history.files import file_of
+from app.history.importer import committed_state
 from tests.patience import eventually
 from tests.support.class_members import Class, error
 from tests.support.permissions import API, WATCH
+from tests.support.run_files import wait_for_import
 from tests.support.server import ROOT
 from tests.support.ways_out import (
     BROWSER_WAYS,
     COMMAND_WAYS,
     EARLY,
+    MOVED_DATABASE,
     NAME,
     SERVER_WAYS,
     TALK,
@@ -119,6 +123,18 @@ def test_command_saves_what_the_table_says_and_reports_omitted_notes(room, run, 
     )
     assert marks_in(file.read_bytes()) == expected_marks(COMMAND_WAYS[option], is_chosen)
     assert ("--include-notes" in result.stderr) != is_chosen
+
+
+@pytest.mark.slow
+def test_moved_database_holds_what_the_table_says(room, run, talk, tmp_path):
+    with Class(tmp_path) as new, committed_state(file_of(room.synod.settings.database)) as file:
+        lecturer = new.lecturer
+        wait_for_import(
+            lecturer.client, lecturer.client.post(f"{API}/openings/database", data=file.read_bytes())
+        )
+        copies = [download(lecturer, run, path, True).data for path in ("file", "senders")]
+        assert set().union(*map(marks_in, copies)) == expected_marks(MOVED_DATABASE, False)
+        assert charts(lecturer, talk) == charts(room.lecturer, talk)
 
 
 @pytest.mark.slow

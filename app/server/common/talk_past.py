@@ -51,7 +51,7 @@ class SlideCharts:
     def __init__(self, archive: Archive, reader: Reader, run: StoredRun, source: str = "") -> None:
         self._archive, self._reader, self._run, self._source = archive, reader, run, source
         self._series = SeriesReader(Summaries(archive, reader), reader)
-        talk = Talks(archive.database).get(run.run).talk if is_talk(run.origin) else None
+        talk = Talks(archive.database).get(run.run, images=()).talk if is_talk(run.origin) else None
         self._kept = talk.past.charts if talk and talk.past else {}
         self.start_us = reader.starting_keyframe(run.run, -1).at_us
 

@@ -21,7 +21,7 @@ class PrivateContent(Struct, frozen=True):
 
 def private_content(archive: Archive, run: str, budget: QueryBudget | None = None) -> PrivateContent:
     """Count the notes of a run and its talk, and name its Secrets as `namespace/name`."""
-    talk = Talks(archive.database).get(run).talk
+    talk = Talks(archive.database).get(run, images=()).talk
     commands = archive.commands(run, budget.checkpoint if budget else None)
     return PrivateContent(
         len(Notes(archive.database).of(run)),
