@@ -29,10 +29,10 @@ class OpeningPath(Strict):
     opening: str = Field(max_length=64)
 
 
-_ImportFields = fields_of(RunImport, "state", "error", "reports", "cluster", "is_database")
-
-
-class OpeningAnswer(_ImportFields, ReplayReportModel):  # type: ignore[misc, valid-type]
+class OpeningAnswer(
+    fields_of(RunImport, "state", "error", "reports", "cluster", "is_database"),  # type: ignore[misc]
+    ReplayReportModel,
+):
     """The progress of an import: `opened` of its `runs` are complete.
 
     run: the latest imported run, or "" if there is none yet. The replay report fields describe this run.
