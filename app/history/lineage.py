@@ -94,6 +94,16 @@ def segment_of(connection: Connection, run: str, seq: int) -> Segment:
     return next(segment for segment in segments(connection, run) if seq <= segment.last_seq)
 
 
+def has_whole_log(connection: Connection, run: str, first_seq: int, head_seq: int) -> bool:
+    """Return whether a run's chunks have every entry of a range."""
+    query = select(Chunk.first_seq, Chunk.last_seq).order_by(Chunk.first_seq)
+    for part in segments(connection, run):
+        for chunk in connection.execute(query.where(part.condition(Chunk, Chunk.last_seq))):
+            if chunk.first_seq <= first_seq <= chunk.last_seq:
+                first_seq = chunk.last_seq + 1
+    return first_seq > head_seq
+
+
 def share_prefix(connection: Connection, run: str, source: str, last_seq: int) -> None:
     """Make an empty run share another's entries up to `last_seq`, limited to complete chunks that still exist."""
     # The source may have been deleted meanwhile, and have gaps. The lock keeps it whole until the branch exists.

@@ -12,7 +12,7 @@ from importlib import import_module
 from typing import Any, cast
 
 import msgspec
-from sqlalchemy import ColumnElement, Connection, Table, delete, exists, func, insert, select, true, update
+from sqlalchemy import ColumnElement, Connection, Table, delete, exists, insert, select, true, update
 from sqlalchemy.exc import SQLAlchemyError
 
 from app.formats import zstd
@@ -78,8 +78,11 @@ class Transfer:
         self._bytes = 0
 
     def retained_bytes(self) -> int:
-        """Return how much of the source counts towards the limit of retention."""
-        return sum(row["bytes"] for row in self._read(select(Run.bytes).where(Run.state != GONE, ~IS_TALK)))
+        """Return how much of the target will count towards the limit of retention after the import."""
+        query = select(Run.run, Run.bytes).where(~IS_TALK)
+        with self._target.reading() as connection:
+            held = sum(row.bytes for row in connection.execute(query))
+        return int(held + sum(row["bytes"] for row in self._read(query) if row["run"] not in self._copied))
 
     def _is_unchanged(self, run: str) -> bool:
         """Return whether the target has a run as the source has it, as after an earlier import."""
@@ -172,8 +175,10 @@ class Transfer:
         for table in RESULT_TABLES:
             yield from self._copy_table(table, true(), {})
 
-    def count_students(self) -> int:
-        return int(next(self._read(select(func.count().label("students")).select_from(Student)))["students"])
+    def count_students(self) -> int | None:
+        """Return the number of students in all classes, or None if there is no class."""
+        has_class = any(self._read(select(Classroom.number)))
+        return len(list(self._read(select(Student.student)))) if has_class else None
 
     def copy_classes(self, lecturer_token: str) -> None:
         """Copy the classes in one transaction. The last takes the place of the current one, if that is empty.
@@ -186,12 +191,22 @@ class Transfer:
             row.update(lecturer_token=lecturer_token, projected_run=row["projected_run"] if is_there else "")
         with self._target.durable.begin() as connection:
             numbers = _add_classes(connection, classes)
+            members = connection.execute(select(Student.student, Student.classroom)).all()
+            in_use = {("student", row.student) for row in members} | {
+                ("classroom", row.classroom) for row in members
+            }
             for table in CLASS_TABLES:
                 rows = [
                     row | {"classroom": numbers[row["classroom"]]} if "classroom" in row else row
                     for row in self._read(select(table))
                     if table is not ShownRun.__table__ or self._means_same_run(row["run"])
                 ]
+                stored = set(connection.execute(select(*table.primary_key)))
+                rows = [
+                    row for row in rows if tuple(row[key.name] for key in table.primary_key) not in stored
+                ]
+                if any((name, row.get(name)) in in_use for row in rows for name in ("student", "classroom")):
+                    raise RunFileError(translate("error-import-class-differs"))
                 _insert_missing(connection, table, rows)
 
     def _means_same_run(self, run: str) -> bool:

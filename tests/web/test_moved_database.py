@@ -66,9 +66,9 @@ def move(room, data):
     return room.lecturer.get(path).json
 
 
-def edited(old, folder, statement):
+def edited(old, folder, statements):
     with closing(sqlite3.connect(shutil.copy(old.file, folder / "edited.sqlite"))) as database, database:
-        database.execute(statement)
+        database.executescript(statements)
     return (folder / "edited.sqlite").read_bytes()
 
 
@@ -150,6 +150,8 @@ def test_class_does_not_replace_one_with_students(old, new):
         ("UPDATE run SET parent = run WHERE run = 'private'", "private"),
         ("UPDATE command SET command = '' WHERE run = 'private'", "private"),
         ("UPDATE talk SET data = '{}' WHERE run = 'talk'", "talk"),
+        ("DELETE FROM talk_image", "talk"),
+        ("DELETE FROM chunk WHERE run = 'deleted' AND first_seq = 0", "branch"),
         ("UPDATE chunk SET data = x'0102' WHERE run = 'deleted'", "branch"),
     ],
 )
@@ -162,7 +164,35 @@ def test_damaged_run_is_left_out_and_named(old, new, tmp_path, statement, lost):
 
 
 @pytest.mark.slow
-def test_database_that_would_be_trimmed_is_rejected(old, new, tmp_path):
-    data = edited(old, tmp_path, "UPDATE run SET bytes = 1000000000")
+@pytest.mark.parametrize(
+    "statements",
+    [
+        "UPDATE classroom SET join_code = '{code}'",
+        "UPDATE student SET student = '{bob}'; UPDATE lesson_progress SET student = '{bob}'",
+    ],
+    ids=["its join code", "the ID of an earlier student"],
+)
+def test_file_cannot_add_to_a_class_that_has_students(old, new, tmp_path, statements):
+    bob, code, store = new.join("Bob").token.split(".")[1], new.code, new.synod.classroom.store
+    if "{bob}" in statements:
+        new.synod.classroom.renew()
+    result = move(new, edited(old, tmp_path, statements.format(code=code, bob=bob)))
+    assert (list(result["left_out"]), len(store.students(1)), store.progress(1)) == (["class"], 1, [])
+
+
+@pytest.mark.slow
+def test_class_without_students_keeps_its_join_link_and_shown_runs(old, new, tmp_path):
+    assert (
+        move(new, edited(old, tmp_path, "DELETE FROM student; DELETE FROM lesson_progress"))["students"] == 0
+    )
+    assert (new.code, new.join().get(f"/runs/{old.shown}").status_code) == (old.code, 200)
+
+
+@pytest.mark.slow
+def test_database_is_rejected_if_the_server_would_trim_runs(old, new, tmp_path):
+    fitting = new.synod.settings.retain_bytes - 1
+    data = edited(old, tmp_path, f"UPDATE run SET bytes = (run = '{old.private}') * {fitting}")
+    played(new.lecturer, new.run, "2s")
+    new.synod.runs.flush_run(new.run)
     response = new.lecturer.client.post(f"{API}/openings/database", data=data)
-    assert "SYNOD_RETAIN_BYTES=4400000000" in response.json["error"]["sentence"]
+    assert "SYNOD_RETAIN_BYTES=" in response.json["error"]["sentence"]

@@ -8,7 +8,7 @@ from functools import partial
 
 from app.experiments.workers.tasks import Task
 from app.history.archive import Archive
-from app.history.retention import UNREAD_BYTES_MAX
+from app.history.lineage import has_whole_log
 from app.history.run_file import RunFileError
 from app.history.talks import Talks
 from app.history.transfer import Transfer
@@ -35,9 +35,8 @@ class DatabaseImport:
     def __init__(self, runs: RunControl, source: Archive) -> None:
         self._throttle = runs.reader.throttle
         self.transfer = Transfer(source.database, runs.archive, new_run_id, partial(_check_run, source))
-        # A server may exceed its own limit by this much.
-        if (needed := self.transfer.retained_bytes()) > runs.settings.retain_bytes + UNREAD_BYTES_MAX:
-            raise RunFileError(translate("error-import-over-retention", needed=str(needed * 11 // 10)))
+        if (needed := self.transfer.retained_bytes()) > runs.settings.retain_bytes:
+            raise RunFileError(translate("error-import-over-retention", needed=str(needed * 5 // 4)))
 
     def copy_run(self, run: str) -> Task[str]:
         """Copy one of `transfer.runs`, and return its ID on this server."""
@@ -62,4 +61,9 @@ def _check_run(source: Archive, run: str) -> None:
     stored_scenario(stored.scenario_text)
     origin_text(stored.origin)
     source.commands(run)
-    Talks(source.database).get(run, images=())
+    talks = Talks(source.database)
+    if (held := talks.get(run, images=())).talk and held.run == run:
+        held.talk.image_bytes(talks.image_sizes(run))
+    with source.database.reading() as connection:
+        if not has_whole_log(connection, run, stored.first_seq, stored.head_seq):
+            raise LookupError(run)

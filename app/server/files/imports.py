@@ -39,7 +39,7 @@ class RunImport(msgspec.Struct):
     run: the latest imported run. reports: the replay reports of all imported runs, by new ID.
     error: the error of the first run that failed.
     left_out: for a database, why a run, its "results" or its "class" could not be copied.
-    students: for a database, how many its classes have.
+    students: for a database, how many its classes have, or None if no class was imported.
     cluster: for a cluster dump, its report.
     """
 
@@ -54,7 +54,7 @@ class RunImport(msgspec.Struct):
     left_out: dict[str, str] = msgspec.field(default_factory=dict)
     cluster: ClusterRun | None = None
     is_database: bool = False
-    students: int = 0
+    students: int | None = None
 
     def add(self, run: str, report: ReplayReport) -> None:
         self.reports[run] = report
@@ -122,7 +122,7 @@ class ImportService:
             with _leaving_out(opening, "results"):
                 yield from work.copy_results()
             with _leaving_out(opening, "class"):
-                if students := work.transfer.count_students():
+                if (students := work.transfer.count_students()) is not None:
                     self._replace_classes(work.transfer.copy_classes)
                     opening.students = students
 

@@ -38,7 +38,7 @@ class OpeningAnswer(
     run: the latest imported run, or "" if there is none yet. The replay report fields describe this run.
     sentence: whether the replay was identical, or why the import failed.
     left_out: for a database, why a run with this ID, its `results` or its `class` could not be copied.
-    students: for a database, how many its classes have.
+    students: for a database, how many its classes have, or null if no class was imported.
     reports: the replay report of every imported run, by its new ID.
     cluster: for a cluster dump, what was imported, skipped and assumed.
     """
@@ -100,9 +100,8 @@ def _to_json(opening: RunImport) -> dict[str, Any]:
     reports = {run: report_fields(report) for run, report in list(opening.reports.items())}
     last = reports.get(fields["run"]) or report_fields(ReplayReport()) | {"sentence": opening.error}
     if opening.is_database and opening.opened:
-        last = last | {
-            "sentence": translate("error-import-done", runs=opening.opened, students=opening.students)
-        }
+        students = "none" if opening.students is None else opening.students
+        last = last | {"sentence": translate("error-import-done", runs=opening.opened, students=students)}
     left_out = dict(opening.left_out)
     cluster = msgspec.to_builtins(opening.cluster)
     return {**fields, **last, "left_out": left_out, "reports": reports, "cluster": cluster}

@@ -1381,7 +1381,7 @@ export interface OpenedTrial {
  * run: the latest imported run, or "" if there is none yet. The replay report fields describe this run.
  * sentence: whether the replay was identical, or why the import failed.
  * left_out: for a database, why a run with this ID, its `results` or its `class` could not be copied.
- * students: for a database, how many its classes have.
+ * students: for a database, how many its classes have, or null if no class was imported.
  * reports: the replay report of every imported run, by its new ID.
  * cluster: for a cluster dump, what was imported, skipped and assumed.
  */
@@ -1402,7 +1402,7 @@ export interface OpeningAnswer {
   runs: number;
   sentence: string;
   state: 'running' | 'done' | 'stopped' | 'failed';
-  students: number;
+  students: number | null;
   truncated_objects: readonly string[];
   warnings: readonly string[];
 }

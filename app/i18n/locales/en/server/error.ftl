@@ -214,12 +214,13 @@ error-database-unreadable = The database cannot be read: { $problem }. Copy it w
 error-import-damaged = Its data is damaged.
 error-import-source-changed = The run that it branches from was deleted or trimmed meanwhile. Import the database again.
 error-import-class-in-use = This server's class already has students. Choose Class > Start a new class, and import the database again.
-error-import-over-retention = This server would trim the runs of this database. Restart it with SYNOD_RETAIN_BYTES={ $needed } or more.
+error-import-class-differs = This server has the class already, without some of these students or results. An import does not change a class that has students.
+error-import-over-retention = With this database, the server would have to trim runs. Restart it with SYNOD_RETAIN_BYTES={ $needed } or more.
 error-import-done = { $runs ->
         [one] one run
        *[other] { $runs } runs
     }{ $students ->
-        [0] { "" }
+        [none] { "" }
         [one] , and a class with one student and its own join link
        *[other] , and a class with { $students } students and its own join link
     }

@@ -226,9 +226,10 @@ error-database-unreadable = 无法读取数据库：{ $problem }。请把它连�
 error-import-damaged = 其数据已损坏。
 error-import-source-changed = 它的来源运行在此期间被删除或裁剪。请重新导入数据库。
 error-import-class-in-use = 此服务器的班级已有学生。请先选择“创建新班级”，再重新导入数据库。
-error-import-over-retention = 此服务器会裁剪这个数据库中的运行。请设置 SYNOD_RETAIN_BYTES={ $needed } 或更大的值，然后重启。
+error-import-class-differs = 此服务器已有该班级，但缺少其中一些学生或成绩。导入不会修改已有学生的班级。
+error-import-over-retention = 导入这个数据库后，服务器将不得不裁剪运行。请设置 SYNOD_RETAIN_BYTES={ $needed } 或更大的值，然后重启。
 error-import-done = { $runs } 次运行{ $students ->
-        [0] { "" }
+        [none] { "" }
        *[other] ，以及有 { $students } 名学生的班级，它沿用原来的加入链接
     }
 error-too-large = { $name } 超过了 { $limit } MB 的上限。
