@@ -59,9 +59,10 @@ class ViewerService:
         self._hub = runs.hub
         self._hub.release, self._hub.may_follow = self._release, self._may_follow
 
-    def _may_follow(self, viewer: Viewer, run: str) -> bool:
+    def _may_follow(self, run: str) -> bool:
+        """Another tab of the lecturer's may not follow to a private run either: it may be on the projector."""
         with suppress(RefusedError):  # The run has been deleted.
-            return self._classroom.may_view(viewer, run)
+            return self._classroom.is_shared(run)
         return False
 
     def role(self, token: str | None) -> str:

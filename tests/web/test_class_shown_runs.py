@@ -162,13 +162,14 @@ def test_what_it_takes_to_bring_the_class_to_a_run(room: Class, desk: Socket, ma
     [
         pytest.param({"how": "present"}, True, id="the leader moves on"),
         pytest.param({"how": "present", "move": False}, False, id="a reloaded tab while another leads"),
+        pytest.param({"how": "present", "move": False, "tab": "a"}, True, id="the leader reconnects"),
         pytest.param({"how": "present", "code": "STALE"}, False, id="a tab from an expired session"),
         pytest.param({"how": "show", "code": "STALE"}, True, id="a click in that tab"),
         pytest.param({"how": "open"}, False, id="a tab that only looks"),
     ],
 )
 def test_only_the_leading_tab_shows_runs(room: Class, desk: Socket, reader, params, leads) -> None:
-    desk.emit("host", run=room.run)
+    desk.emit("host", run=room.run, tab="a")
     run, tab = new_run(room.lecturer), room.socket(room.lecturer, "/room")
     response = call(tab, "host", run=run, **params)
     assert response["questions"]
@@ -177,12 +178,12 @@ def test_only_the_leading_tab_shows_runs(room: Class, desk: Socket, reader, para
     assert (run in listed(reader)) == leads
 
 
-def test_viewers_learn_of_a_presenters_run_once_it_is_shown(room: Class, desk: Socket, monkeypatch) -> None:
-    run, presenter, watcher = (
-        new_run(room.lecturer),
-        room.socket(room.lecturer),
-        room.socket(room.with_token(WATCH)),
-    )
+@pytest.mark.parametrize("is_lecturer", [False, True])
+def test_viewers_learn_of_a_presenters_run_once_it_is_shown(
+    room: Class, desk: Socket, monkeypatch, is_lecturer
+) -> None:
+    run, presenter = new_run(room.lecturer), room.socket(room.lecturer)
+    watcher = room.socket(room.lecturer if is_lecturer else room.with_token(WATCH))
     assert watcher.emit("join", run=room.run) == presenter.emit("join", run=run) == ""
     monkeypatch.setattr(room.synod.runs.hub.transport, "send", send := Mock())
 
@@ -258,12 +259,15 @@ def test_student_gets_their_own_experiment_in_place_of_a_withdrawn_one(room: Cla
     assert [reads(student, run) for run in (shared[1], *own)] == [False, True, True]
 
 
-def test_reset_keeps_the_class_on_a_shown_run(room: Class) -> None:
-    for is_shown in (True, False):
-        run = new_run(room.lecturer)
-        assert not is_shown or room.show(run)
-        successor = room.lecturer.paused(room.lecturer.post(f"/runs/{run}/afresh?replace=true"))
-        assert reads(room.join(), successor) == is_shown
+@pytest.mark.parametrize(("how", "is_shown"), [("show", True), ("open", False)])
+def test_reset_shows_the_new_run_only_while_the_class_is_led_there(
+    room: Class, desk: Socket, how, is_shown
+) -> None:
+    run = new_run(room.lecturer)
+    room.show(run)
+    desk.emit("host", run=run, how=how)
+    successor = room.lecturer.paused(room.lecturer.post(f"/runs/{run}/afresh?replace=true"))
+    assert reads(room.join(), successor) == is_shown
 
 
 @pytest.mark.slow

@@ -183,18 +183,21 @@ class AudienceService:
         """
         # A page that returns after its session has expired, perhaps the next day, has stopped leading.
         continues = params.how in ("present", "return") and params.code in ("", hosted.session.code)
-        is_free = params.move or hosted.leader not in hosted.presenters
+        is_same_tab = params.tab and params.tab == hosted.leader_tab
+        is_free = params.move or is_same_tab or hosted.leader not in hosted.presenters
         if not (is_free and (continues or params.how == "show")):
             hosted.leader = "" if hosted.leader == guest.sid else hosted.leader
             return False
-        hosted.leader = guest.sid
+        hosted.leader, hosted.leader_tab = guest.sid, params.tab
         for sid in hosted.presenters:
             self._transport.send("overtaken", {}, sid)
-        may_show = params.how != "return" or self._classroom.is_shared(params.run)
+        was_shared = self._classroom.is_shared(params.run)
+        may_show = was_shared or params.how != "return"
         if may_show and self._classroom.put_on_screen(params.run, is_chosen=params.how == "show"):
             hosted.move_to(params.run)
             self._follow(hosted)
-            self._runs.hub.repeat_moves(params.run)
+            if not was_shared:
+                self._runs.hub.repeat_moves(params.run)
         return True
 
     def _find_or_open(self, params: Host) -> HostedSession | Refused:
@@ -299,6 +302,10 @@ class AudienceService:
             return {}
 
         self._call_and_save(handle)
+
+    def is_led_to(self, run: str) -> bool:
+        hosted = self._class_session()
+        return hosted is not None and hosted.run == run and hosted.leader in hosted.presenters
 
     def online_students(self) -> set[str]:
         hosted = self._class_session()

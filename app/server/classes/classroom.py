@@ -72,6 +72,9 @@ class Audience(Protocol):
     def dismiss_class(self) -> None:
         """End the session and disconnect its students. Called in the run loop."""
 
+    def is_led_to(self, run: str) -> bool:
+        """Return whether a tab of the lecturer's leads the class, and is at this run."""
+
     def online_students(self) -> set[str]:
         """Return the IDs of the connected students."""
 
@@ -415,8 +418,9 @@ class Classroom:
             self.shown.show(run)
 
     def pass_on(self, run: str, successor: str) -> None:
-        """Show the run that replaces a shown one, because the viewers move there."""
-        if self.enabled and run in self.shown:
+        """Show the run that replaces the shared cluster, or the one that the class is being led through."""
+        is_shown = self.enabled and run in self.shown
+        if is_shown and (self._runs.registry.default in (run, successor) or self.audience.is_led_to(run)):
             self.shown.show(successor)
 
     def withdraw(self, run: str) -> None:

@@ -27,7 +27,7 @@ class HostedSession:
         run, seq: The run that it follows, and the last entry that it has seen.
         classroom: The number of the class whose students take part, or 0.
         screen: Where the lecturer of that class is.
-        leader: The socket ID of the presenter whom that class follows, if they are still among `presenters`.
+        leader, leader_tab: The socket ID and `tab` of the presenter whom that class follows, while connected.
     """
 
     def __init__(self, session: AudienceSession, run: str = "", seq: int = -1) -> None:
@@ -38,7 +38,8 @@ class HostedSession:
         self.caption: dict[str, Any] | None = None
         self.past: AudienceView | None = None
         self.stage = AudienceView({})
-        self.classroom, self.leader = 0, ""
+        self.classroom = 0
+        self.leader = self.leader_tab = ""
         self.screen: Screen | None = None
         self.sent_states: dict[str, Any] = {}
         self.number = self._view_changes = 0

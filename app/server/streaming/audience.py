@@ -49,6 +49,7 @@ class Host(msgspec.Struct):
     """Open or rejoin a run's session as its presenter. With `code`, move that existing session to this run.
 
     A class has one session. move: false leaves it with another presenter who has it.
+    tab: identifies a presenter across reconnects.
     how: "show" brings a class to the run, which it can then read. "present" does the same, unless the run is withdrawn,
     and "return" only if the class can already read it. "open" does not move the class.
     After a response with `leads: false`, the caller should send no `moment`.
@@ -58,6 +59,7 @@ class Host(msgspec.Struct):
     code: str = ""
     move: bool = True
     how: Literal["show", "present", "return", "open"] = "show"
+    tab: Annotated[str, msgspec.Meta(max_length=64)] = ""
 
 
 class Ask(msgspec.Struct):

@@ -132,8 +132,8 @@ class Hub:
         self._moves: dict[str, tuple[str, dict[str, Any]]] = {}
         self.release: Callable[[str], None] = lambda run: None
         """Called when a presenter leaves a run that is paused for their caption, since nobody else would resume it."""
-        self.may_follow: Callable[[Viewer, str], bool] = lambda viewer, run: True
-        """Tells whether a viewer may learn that a presenter has moved to a run."""
+        self.may_follow: Callable[[str], bool] = lambda run: True
+        """Tells whether viewers may learn that a presenter has moved to a run."""
         self._packed: tuple[Keyframe | None, msgspec.Raw] = (None, msgspec.Raw())
         self.frames = 0
         self.gaps = 0
@@ -301,23 +301,26 @@ class Hub:
                 self._send_move(other, {**data, "late": False})
 
     def repeat_moves(self, to: str) -> None:
-        """Tell read-only viewers that a presenter is at a run, which may have been private until now."""
+        """Tell viewers that a presenter is at a run, which was private until now."""
         for run, (presenter_sid, data) in list(self._moves.items()):
             presenter = self.viewers.get(presenter_sid)
             if run != to and presenter is not None and presenter.run == data["to"] == to:
                 for viewer in list(self._rooms.get(run, {}).values()):
-                    if not viewer.driver:
-                        self._send_move(viewer, {**data, "late": False})
+                    self._send_move(viewer, {**data, "late": False})
 
     def _send_move(self, viewer: Viewer, data: dict[str, Any]) -> None:
-        if not viewer.scope and self.may_follow(viewer, data["to"]):
+        if not viewer.scope and self.may_follow(data["to"]):
             self.transport.send("moved", data, viewer.sid)
 
     def replace(self, run: str, to: str, owner: str) -> None:
         """Tell the viewers of a run that was reset about the new one. owner: that of both runs, or ""."""
         data = {"run": run, "to": to, "title": "", "late": False, "reset": True}
+        is_shared = self.may_follow(to)
         for viewer in list(self.viewers.values()):
-            if viewer.run == run and not viewer.scope and owner in ("", viewer.student):
+            may_read = (
+                viewer.student == owner if owner else is_shared or (viewer.driver and not viewer.student)
+            )
+            if viewer.run == run and not viewer.scope and may_read:
                 self.transport.send("moved", data, viewer.sid)
 
     def project(self, before: str, after: str, projected: str) -> None:

@@ -161,6 +161,8 @@ export class AppState {
   isVoting = false;
   /** Counts the presentations that the user has asked for. Opening a talk also shows presenter mode, but is none. */
   presentations = $state(0);
+  /** A class follows this tab, so only its own user may move it. */
+  leadsClass = $state(false);
   stepUnit = $state<StepUnit>('message');
   readonly toasts = new Toasts();
 

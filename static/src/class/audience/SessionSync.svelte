@@ -31,6 +31,10 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
     untrack(() => (inClass || host.wasOpen) && void host.openSession(app, move, false));
   });
 
+  $effect(() => {
+    app.leadsClass = inClass && host.leads;
+  });
+
   let presentations = untrack(() => app.presentations);
   $effect(() => {
     if (!ready || app.presentations === presentations) return;

@@ -34,7 +34,7 @@ it.each(['run-not-ready', 'no-answer'])('the console silently reopens its sessio
   ask.mockResolvedValue(opened);
   await vi.advanceTimersByTimeAsync(1_000);
   expect(host.session?.code).toBe('ABCDE');
-  expect(ask).toHaveBeenLastCalledWith('host', { run: 'r1', code: '', move: true, how: 'show' });
+  expect(ask).toHaveBeenLastCalledWith('host', { run: 'r1', code: '', move: true, how: 'show', tab: expect.any(String) as string });
 });
 
 it('a late response does not overwrite a newer update', async () => {
@@ -70,29 +70,33 @@ it('a view that a busy server dropped is sent again, and a delivered one is not'
 it('a tab shows runs to a class only from a request to lead until it stops, and not the run that it came from', async () => {
   ask.mockImplementation((_, params) => {
     const { run, how } = params as { run: string; how: string };
-    return Promise.resolve({ ...opened, leads: how !== 'open', desk: { code: 'ABCDE', run } });
+    return Promise.resolve({ ...opened, leads: how !== 'open', desk: { code: 'ABCDE', run: how === 'return' ? 'detour' : run } });
   });
   const at = (run: string) => ({ ...app, meta: { run } }) as AppState;
   ownCluster.choose('exam');
   await host.openSession(at('exam'), false, false);
   server.handlers.connected();
   await host.openSession(at('talk'));
-  for (const run of ['detour', 'exam']) await host.openSession(at(run), true, false);
+  for (const run of ['detour', 'exam', 'branch of exam']) await host.openSession(at(run), true, false);
   await host.stopLeading(at('detour'));
   await host.openSession(at('homework'), true, false);
-  const requests = ask.mock.calls.slice(-6).map(([, params]) => (params as { how: string }).how);
-  expect(requests).toEqual(['open', 'show', 'present', 'return', 'open', 'open']);
+  const requests = ask.mock.calls.slice(-7).map(([, params]) => (params as { how: string }).how);
+  expect(requests).toEqual(['open', 'show', 'present', 'return', 'return', 'open', 'open']);
 });
 
 it.each([
   ['the same run at once', 'r1', 1_000, true],
   ['another run', 'r2', 1_000, false],
   ['the same run the next day', 'r1', 86_400_000, false],
-])('a leading tab that loads %s', (_, run, afterMs, leads) => {
+])('a leading tab that loads %s', async (_, run, afterMs, leads) => {
   host.leads = true;
   host.saveLead(app);
   host.leads = false;
   vi.advanceTimersByTime(afterMs);
   host.restoreLead({ meta: { run } } as AppState);
-  expect(host.leads).toBe(leads);
+  ask.mockResolvedValue(opened);
+  await host.openSession({ ...app, meta: { run } } as AppState, false, false);
+  server.handlers.connected();
+  // Neither request shows a run that is private.
+  expect(ask).toHaveBeenLastCalledWith('host', expect.objectContaining({ how: leads ? 'return' : 'open' }));
 });

@@ -14,6 +14,7 @@ const SESSION_KEY = 'synod-desk';
 /** The storage key that lets a reloaded page go on leading its class, and how long a reload may take. */
 const LEAD_KEY = 'synod-lead';
 const RELOAD_MS = 60_000;
+const TAB = Math.random().toString(36).slice(2);
 /** The retry interval while a restarted server rebuilds the run. */
 const RETRY_MS = 1000;
 
@@ -38,6 +39,8 @@ class Host {
   questionsHere = $state.raw<readonly string[]>([]);
   /** Where Explore and the end of a talk lead. They were opened in private, and returning there must not show them. */
   #earlierRuns: readonly (string | undefined)[] = [];
+  /** The class did not follow to the last run. The next may be a copy of it, and so is not shown either. */
+  #isOffScreen = false;
   #lastSentKey = '';
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
   /** Counts join attempts, so that responses to earlier ones are ignored. */
@@ -99,11 +102,12 @@ class Host {
   restoreLead(app: AppState): void {
     const [run, savedAt] = (sessionStore.get(LEAD_KEY) ?? '').split(' ');
     sessionStore.remove(LEAD_KEY);
-    if (run === app.meta?.run && Date.now() - Number(savedAt) < RELOAD_MS) this.#lead();
+    if (run === app.meta?.run && Date.now() - Number(savedAt) < RELOAD_MS) this.#lead(run);
   }
 
-  #lead(): void {
-    if (!this.leads) this.#earlierRuns = [ownCluster.run, previousRun];
+  /** `reloadedRun` may be one of the earlier runs, which a reload forgets. */
+  #lead(reloadedRun?: string): void {
+    if (!this.leads) this.#earlierRuns = [ownCluster.run, previousRun, reloadedRun];
     this.leads = true;
   }
 
@@ -112,15 +116,15 @@ class Host {
     const attempt = ++this.#joinAttempts;
     const code = this.session?.code ?? sessionStore.get(SESSION_KEY) ?? '';
     const { run = this.session?.run, move = false, shows = false } = this.#target ?? {};
-    const how = shows ? 'show' : !this.leads ? 'open' : this.#earlierRuns.includes(run) ? 'return' : 'present';
-    const response = await this.#socket!.ask<{ code: string; address: string; desk: PresenterState; leads: boolean; questions: string[] }>('host', { run, move, how, code });
+    const how = shows ? 'show' : !this.leads ? 'open' : this.#isOffScreen || this.#earlierRuns.includes(run) ? 'return' : 'present';
+    const response = await this.#socket!.ask<{ code: string; address: string; desk: PresenterState; leads: boolean; questions: string[] }>('host', { run, move, how, code, tab: TAB });
     if (attempt !== this.#joinAttempts) return;
     if (!response.ok && isTransient(response.refused)) {
       this.#retryTimer = setTimeout(() => void this.#join(app), RETRY_MS);
       return;
     }
-    // After a reconnection, the server may take this tab's earlier connection for another leader.
-    if (response.ok && (this.#target !== undefined || response.code !== code)) this.leads = response.leads;
+    if (response.ok) this.leads = response.leads;
+    if (response.ok && this.#target !== undefined) this.#isOffScreen = response.desk.run !== run;
     this.#target = undefined;
     if (!response.ok) return app.toasts.refused(response.refused);
     this.#lastSentKey = '';

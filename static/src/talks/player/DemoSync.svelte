@@ -107,7 +107,7 @@ and starts the demo of a file that has been opened.
   /** Someone who rehearses the same demo, edits it or looks at the past is not taken along. */
   async function follow(moved: Moved): Promise<void> {
     const { to, title, late, demo } = moved;
-    if (inDemo && app.driver && !isFollowing()) return;
+    if ((inDemo && app.driver && !isFollowing()) || (app.leadsClass && !moved.reset)) return;
     if (!demo)
       return inDemo
         ? void (await app.navigate({ run: to, at: 'live', lesson: null }))
