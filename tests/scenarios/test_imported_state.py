@@ -14,7 +14,7 @@ from app.orchestration.manifests.restored import read_restored
 from app.orchestration.protocol.commands import Cordon, Drain, RestoreObjects, ScaleObject
 from app.orchestration.store import objects
 from app.scenarios import cluster_import
-from app.vocabulary.commands import RestartNode, SetRate
+from app.vocabulary.commands import RestartNode, SetRate, SubmitManifest
 from app.vocabulary.ids import SECOND
 from app.vocabulary.state import fold
 from app.world.world import World
@@ -225,3 +225,10 @@ def test_drain_ends_although_a_replacement_returns(fields):
     world = after(started([node("n1"), *deployment("web", "n1", **fields)]), Drain("n1"), 2)
     assert world.objects.nodes["n1"].metadata.annotations["sim/drain"] == "drained"
     assert "web-1-0" not in pods(world)
+
+
+def test_manifest_changes_an_imported_object_and_removes_none_of_its_fields() -> None:
+    world = started([node("n1"), *deployment("web", "n1 n1")])
+    manifest = owner("Deployment", "web", spec(), minReadySeconds=1)
+    stored = after(world, SubmitManifest(json.dumps([manifest])), 2).objects.get("Deployment", "default/web")
+    assert (stored.spec.min_ready_seconds, stored.spec.replicas) == (1, 2)

@@ -8,7 +8,7 @@ import msgspec
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 UNRECORDED = ""
-"""As the annotation's value in a manifest: do not record this one. A later apply then removes none of its fields."""
+"""As the annotation's value: the manifest is not recorded, as in an import. A later apply removes none of its fields."""
 _GO_ESCAPES = "<>&\u2028\u2029"
 
 

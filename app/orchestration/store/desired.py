@@ -188,7 +188,8 @@ def _previous(manifest: Document, current: Document) -> Document:
         kept = {"labels": metadata.get("labels", {}), "annotations": annotations}
         return {**{name: value for name, value in current.items() if name != "status"}, "metadata": kept}
     try:
-        previous = msgspec.json.decode(metadata.get("annotations", {}).get(LAST_APPLIED, "{}"), type=Document)
+        recorded = metadata.get("annotations", {}).get(LAST_APPLIED, UNRECORDED)
+        previous = {} if recorded == UNRECORDED else msgspec.json.decode(recorded, type=Document)
     except msgspec.DecodeError, RecursionError:
         raise ApiError("Invalid", f"the annotation {LAST_APPLIED} is not a JSON object") from None
     check_bounds(previous)
