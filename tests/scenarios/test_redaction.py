@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import json
 import re
+from functools import partial
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -13,11 +14,12 @@ import pytest
 
 from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.orchestration.objects.schema import known_fields
+from app.orchestration.patching.strategic import strategic_merge_patch
 from app.scenarios.cluster_import import read_for_run, redact
 from app.scenarios.cluster_import.dump import Document, Dump
-from app.scenarios.redaction.fields import KEPT_TYPES
+from app.scenarios.redaction.fields import KEPT_TYPES, Redactor
 from tests.scenarios.kubectl_dump import dump_yaml
-from tests.scenarios.small_clusters import as_text, deployment, item, node
+from tests.scenarios.small_clusters import as_text, deployment, item, node, owner
 
 ROOT = Path(__file__).parents[2]
 MARK = "hunter2"
@@ -136,6 +138,34 @@ def test_command_keeps_only_its_shell_and_its_effect(command: list[str], expecte
         container = {"image": "app", "command": command[:cut], "args": command[cut:]}
         [pod] = redacted(item("Pod", "a", spec={"containers": [container]}))
         assert pod["spec"]["containers"] == [container | {"command": expected[:cut], "args": expected[cut:]}]
+
+
+def test_patch_has_the_effect_of_its_original() -> None:
+    def variables(*names: str) -> list[Document]:
+        return [{"name": name, "value": MARK} for name in names]
+
+    current = deployment("web", "n1", containers=[CONTAINER | {"env": variables("A", "B")}])[0]
+    current["metadata"]["finalizers"] = ["a.io/b"]
+    current["spec"]["strategy"] = {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 1}}
+    container = {"name": "main", "env": [*variables("C"), {"name": "B", "$patch": "delete"}]}
+    container["$setElementOrder/env"] = [{"name": "C"}, {"name": "A"}]
+    pod = {"$setElementOrder/containers": [{"name": "main"}], "containers": [container]}
+    spec = {"strategy": {"$retainKeys": ["type"], "type": "Recreate"}, "template": {"spec": pod}}
+    patch = {"metadata": {"$deleteFromPrimitiveList/finalizers": ["a.io/b"]}, "spec": spec}
+    redact = partial(Redactor().document, table="Deployment")
+    assert strategic_merge_patch(redact(current), redact(patch)) == redact(
+        strategic_merge_patch(current, patch)
+    )
+    container["$deleteFromPrimitiveList/args"] = [MARK]
+    assert MARK not in json.dumps(redact(patch))
+
+
+def test_revision_keeps_the_template_of_its_workload() -> None:
+    workload = owner("StatefulSet", "db", {"containers": [CONTAINER]})
+    data = {"spec": {"template": workload["spec"]["template"] | {"$patch": "replace"}}}
+    revision = item("ControllerRevision", "db-1", data=data) | {"apiVersion": "apps/v1"}
+    workload, revision = map(Redactor().document, (workload, revision))
+    assert revision["data"]["spec"]["template"] == workload["spec"]["template"] | {"$patch": "replace"}
 
 
 def test_annotations_that_the_simulation_reads_are_kept() -> None:

@@ -29,6 +29,13 @@ def strategic_merge_patch(document: dict[str, Any], patch: Any) -> dict[str, Any
     return _merge_object(dict(document), patch, schema_of(document))
 
 
+def field_of(name: str) -> str | None:
+    """Return the field whose values a key of a patch holds, or None for a directive that holds none."""
+    if name in (_PATCH, _RETAIN_KEYS):
+        return None
+    return name.removeprefix(_SET_ORDER).removeprefix(_DELETE_FROM)
+
+
 def item_key(item: Any, schema: Schema) -> str | None:
     """Return what identifies an item of a merged list, or None if the item lacks it."""
     value = as_dict(item).get(schema.merge_key) if schema.merge_key else item

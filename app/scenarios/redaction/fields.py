@@ -25,6 +25,7 @@ from app.orchestration.manifests.last_applied import LAST_APPLIED, encode_last_a
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.redacted import PREFIX
 from app.orchestration.objects.schema import known_fields
+from app.orchestration.patching.strategic import field_of
 from app.scenarios.redaction.command_lines import CommandLines
 
 Document = dict[str, Any]
@@ -128,13 +129,15 @@ class Redactor:
             for path, line in self._lines.of(value).items():
                 self._counts.update(["command"] * any(PREFIX in word for word in line))
                 value = _with_value(value, path, _Redacted(line))
-        for name, item in value.items():
-            if name not in known:
-                result[name] = self._unknown(item, "other")
+        for key, item in value.items():
+            if (name := field_of(key)) is None:
+                result[key] = item
+            elif name not in known:
+                result[key] = self._unknown(item, "other")
             elif group := GROUPS.get(name) or GROUPS.get(f"{type_name}.{name}"):
-                result[name] = self._free_form(item, type_name, name, group)
+                result[key] = self._free_form(item, type_name, name, group)
             else:
-                result[name] = self._typed(item, known[name])
+                result[key] = self._typed(item, known[name])
         return result
 
     def _typed(self, value: Any, type_name: str) -> Any:
@@ -155,6 +158,8 @@ class Redactor:
             types[type_name][name].lstrip("[]") in types
         ):  # Such as `dnsConfig.options`, which only shares its name.
             return self._typed(value, types[type_name][name])
+        if type_name == "V1ControllerRevision":  # Its data is a patch of a workload's template.
+            return self._typed(value, "V1StatefulSet")
         if name == "annotations" and isinstance(value, dict):
             return {key: self._annotation(key, item) for key, item in value.items()}
         if name == "path" and isinstance(value, str):
