@@ -266,7 +266,7 @@ class LiveRun:
         if not isinstance(command, ApiRequest | RestoreObjects | SubmitManifest | Together):
             return command
         plain = msgspec.to_builtins(command)
-        redacted = redact_command(plain, self._redactor, self.run_state.world.has_object)
+        redacted = redact_command(plain, self._redactor)
         return command if redacted is plain else msgspec.convert(redacted, type(command))
 
     def _submit_now(

@@ -10,7 +10,7 @@ import msgspec
 from app.i18n import translate
 from app.orchestration.manifests.schemas import without_schemas
 from app.scenarios.document import warn_once
-from app.scenarios.redaction import HasObject, Redactor, redact_command
+from app.scenarios.redaction import Redactor, redact_command
 from app.scenarios.yaml_text import manifest_command
 from app.vocabulary.commands import SubmitManifest, Together
 
@@ -36,12 +36,10 @@ def with_manifests(command: PlainCommand, read: Callable[[str], str] = read_mani
     return {**command, "manifest": read(manifest)}
 
 
-def read_command(
-    command: PlainCommand, redactor: Redactor | None = None, has_object: HasObject = lambda *_: False
-) -> PlainCommand:
+def read_command(command: PlainCommand, redactor: Redactor | None = None) -> PlainCommand:
     """Prepare a command of a file or a program; see `redact_command`. Raises ManifestTextError."""
     command = with_manifests(command, read_manifest_unless_recorded)
-    if (redacted := redact_command(command, redactor, has_object)) is not command:
+    if (redacted := redact_command(command, redactor)) is not command:
         warn_once(translate("import-redacted"))
     return redacted
 

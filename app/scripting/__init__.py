@@ -208,7 +208,7 @@ class Run:
         before = len(self.entries)
         self._runner.check_targets = not ignore_not_found
         try:
-            plain = read_command({"type": name, **fields}, self._redactor, self._world.has_object)
+            plain = read_command({"type": name, **fields}, self._redactor)
             refused = self._runner.take(decode_command(plain))
         except ManifestTextError as error:
             refused = error.refused

@@ -9,13 +9,10 @@ from __future__ import annotations
 import sys
 import traceback
 from collections.abc import Set
-from itertools import product
 
 from app.faults.base import FaultContext
 from app.orchestration.api.secrets import SecretValues
-from app.orchestration.manifests.render import uid_of
 from app.orchestration.store import ObjectStore
-from app.orchestration.store.default_objects import stored_or_default
 from app.protocols import PROTOCOLS
 from app.simulation import pickles
 from app.simulation.cpu import Cpu
@@ -271,12 +268,6 @@ class World:
         ):
             return None  # The requests to a deleted Service can still be stopped.
         return missing_target(self._host, self._observer.objects, self.scenario.kube, command)
-
-    def has_object(self, table: str, key: str, uid: str) -> bool:
-        """Check whether an object has this public UID. Its kind may have a group, and its key a namespace, needlessly."""
-        places = product((table, table.partition(".")[0]), (key, key.rpartition("/")[2]))
-        found = (stored_or_default(self.objects, *place) for place in places)
-        return any(one is not None and uid_of(one) == uid for one in found)
 
     def open_commands(self) -> set[int] | None:
         """Return the seqs of the commands that the API server is still working on, or None if it is down."""

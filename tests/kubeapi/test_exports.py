@@ -17,7 +17,7 @@ def test_generated_values_have_the_real_format(api):
     uid = api.ok("POST", PODS, pod("ids"))["metadata"]["uid"]
     eventually(lambda: api.get(f"{PODS}/ids")["status"]["phase"] == "Running", "the pod runs")
     event = api.get(f"{CORE}/events?fieldSelector=involvedObject.uid={uid}")["items"][0]
-    assert UUID(uid).version == UUID(event["metadata"]["uid"]).version == 4
+    assert UUID(uid).version == UUID(event["metadata"]["uid"]).version == 8
     (status,) = api.get(f"{PODS}/ids")["status"]["containerStatuses"]
     assert re.fullmatch("containerd://[0-9a-f]{64}", status["containerID"])
 

@@ -97,6 +97,8 @@ def test_kubernetes_clients_lose_credentials_and_get_a_warning(api: Api) -> None
     for request in (("PUT", path, document), ("PATCH", path, patch, STRATEGIC)):
         assert api.send(*request).status_code == 409
     assert api.send("PATCH", f"{path}?fieldManager=a&force=true", document, APPLY).status_code == 409
+    set_last_applied = {"metadata": {"annotations": {LAST_APPLIED: json.dumps(document)}}}
+    assert "PASSWORD" in api.patch(path, set_last_applied)["metadata"]["annotations"][LAST_APPLIED]
     assert not has_mark(stored(api))
 
 
@@ -179,18 +181,18 @@ def test_objects_that_a_user_wrote_or_synod_served_keep_their_values(api: Api) -
     def submit(target: Api, document: Document) -> None:
         assert "warnings" not in target.command("submit-manifest", manifest=json.dumps(document))
 
-    path, pods = f"{APPS}/deployments/own", f"{CORE}/pods?labelSelector=app%3Down"
+    path = f"{APPS}/deployments/own"
     submit(api, web("own", "mine"))
-    eventually(lambda: api.get(pods)["items"], "it has a pod")
-    for document in (
-        api.get(path),
-        api.get(pods)["items"][0],
-        api.get(f"{CORE}/configmaps/kube-root-ca.crt"),
-    ):
-        submit(api, document)
+    eventually(lambda: api.get(f"{CORE}/pods?labelSelector=app%3Down")["items"], "it has a pod")
+    other = new_cluster(api.app)
+    for kind in (f"{CORE}/pods", f"{APPS}/replicasets", f"{CORE}/configmaps", f"{CORE}/serviceaccounts"):
+        for document in api.get(kind)["items"]:
+            document["metadata"]["name"] += "-copy"
+            submit(other, document)
+    submit(api, api.get(path))
     served = api.get(path)
     del served["metadata"]["resourceVersion"]
     assert "mine" in api.send("PUT", path, served).text
     api.ok("DELETE", path)
     assert "mine" in api.send("POST", f"{APPS}/deployments", served).text, "kubectl replace --force"
-    submit(new_cluster(api.app), served)
+    submit(other, served)

@@ -2,6 +2,7 @@
 
 import json
 import random
+from itertools import count
 
 import pytest
 from msgspec.structs import replace
@@ -13,6 +14,7 @@ from app.orchestration.api.requests import translate
 from app.orchestration.api.writes import PATCH_TYPES, write_operation
 from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.orchestration.manifests.render import to_document
+from app.orchestration.objects.hashing import public_uid, uuid_of
 from app.orchestration.objects.unstructured import DEFINITION as DEFINITIONS
 from app.orchestration.patching import APPLY, JSON
 from app.orchestration.protocol.commands import ApiRequest, ScaleObject
@@ -103,6 +105,29 @@ def test_a_uid_precondition_keeps_a_write_from_creating_its_object(verb, patch_t
     request = ApiRequest(verb, "Namespace", "new", object=body, uid="old", patch_type=patch_type)
     outcome = populated().apply(2, Request("", 0, write_operation(request, 0, DATACENTER)))
     assert outcome.result["why"] == "Conflict"
+
+
+@pytest.mark.parametrize("form", [public_uid, uuid_of])
+def test_a_stored_command_may_name_an_object_by_either_of_its_uuids(form):
+    store, slots = ObjectStore(), count(1)
+
+    def write(verb, document, uid=""):
+        name, slot = document["metadata"]["name"], next(slots)
+        request = ApiRequest(verb, document["kind"], name, "default", object=json.dumps(document), uid=uid)
+        outcome = store.apply(
+            slot, Request("", 0, write_operation(request, 0, DATACENTER, uid=f"api1.1.{slot}"))
+        )
+        assert outcome.status == "ok", outcome.result
+        return store.get(document["kind"], f"default/{name}")
+
+    job = write("create", make_object("batch/v1", "Job", spec=JOB))
+    uid = form(job.metadata.uid)
+    exported = json.loads(json.dumps(to_document(job)).replace(public_uid(job.metadata.uid), uid))
+    assert write("update", exported, uid).spec == job.spec
+    dependent = make_object("v1", "ConfigMap")
+    owner = {"apiVersion": "batch/v1", "kind": "Job", "name": job.metadata.name, "uid": uid}
+    dependent["metadata"]["ownerReferences"] = [owner]
+    assert write("create", dependent).metadata.owner_references[0].uid == job.metadata.uid
 
 
 def mutated(value, rng):

@@ -10,7 +10,7 @@ import pytest
 
 from app.orchestration.kubelet import Capacity
 from app.orchestration.kubelet.images import size_of
-from app.orchestration.objects.hashing import public_uid
+from app.orchestration.objects.hashing import uuid_of
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.pod import Pod, PodStatus
 from app.orchestration.protocol.commands import DeletePod
@@ -256,12 +256,12 @@ def test_crash_loop_messages_match_kubernetes():
     assert main.state.waiting.reason == "CrashLoopBackOff"
     assert (
         main.state.waiting.message
-        == f"back-off 1s restarting failed container=main pod=x_default({public_uid(uid)})"
+        == f"back-off 1s restarting failed container=main pod=x_default({uuid_of(uid)})"
     )
     assert main.last_state.terminated is not None
     assert main.last_state.terminated.exit_code == 1
     assert events_for(cluster, "BackOff") == [
-        ("BackOff", f"Back-off restarting failed container main in pod x_default({public_uid(uid)})", 1)
+        ("BackOff", f"Back-off restarting failed container main in pod x_default({uuid_of(uid)})", 1)
     ]
 
 

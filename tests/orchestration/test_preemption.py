@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from app.orchestration.kubelet import Capacity
-from app.orchestration.objects.hashing import public_uid
+from app.orchestration.objects.hashing import uuid_of
 from app.orchestration.objects.pod import Pod
 from app.orchestration.protocol.events import PodBound
 from app.orchestration.protocol.operations import DeleteObject
@@ -83,7 +83,7 @@ def test_attempt_records_victims_and_reasons(cluster: Cluster) -> None:
     assert last.node == first.nominated
     events = events_for(cluster, "Preempted")
     assert {event.message for event in events} == {
-        f"Preempted by pod {public_uid(pod(cluster, 'vip').metadata.uid)} on node {last.node}"
+        f"Preempted by pod {uuid_of(pod(cluster, 'vip').metadata.uid)} on node {last.node}"
     }
     assert {event.type for event in events} == {"Normal"}
 

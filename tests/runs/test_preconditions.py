@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.objects.hashing import public_uid
+from app.orchestration.objects.hashing import public_uid, uuid_of
 from app.runs.outcomes import FAILED, OK, Outcome
 from app.runs.preconditions import NO_UID, adapt
 from app.server.common.scripts import to_stored_commands
@@ -74,8 +74,8 @@ def test_preconditions_inside_a_patch_are_removed(before: Any, after: Any) -> No
 
 @pytest.mark.parametrize("short", ["api1.1.3", "12.40", "imported-7"])
 def test_short_uids_become_uuids(short: str) -> None:
-    def naming(uid: str) -> dict[str, Any]:
-        body = {"ownerReferences": [{"uid": uid}], "controller-uid": uid, "volumeName": f"pvc-{uid}"}
-        return request("patch", name=f"pvc-{uid}", body=body | {"other": short})
+    def naming(uid: str, in_name: str) -> dict[str, Any]:
+        body = {"ownerReferences": [{"uid": uid}], "controller-uid": uid, "volumeName": f"pvc-{in_name}"}
+        return request("patch", name=f"pvc-{in_name}", body=body | {"other": short})
 
-    assert adapted([naming(short)], OK) == [naming(public_uid(short))]
+    assert adapted([naming(short, short)], OK) == [naming(public_uid(short), uuid_of(short))]

@@ -13,11 +13,13 @@ from typing import Any
 import pytest
 
 from app.orchestration.manifests.last_applied import LAST_APPLIED
+from app.orchestration.objects.hashing import public_uid
 from app.orchestration.objects.schema import known_fields
 from app.orchestration.patching.strategic import strategic_merge_patch
 from app.scenarios.cluster_import import read_for_run, redact
 from app.scenarios.cluster_import.dump import Document, Dump
-from app.scenarios.redaction.fields import KEPT_TYPES, Redactor
+from app.scenarios.redaction import Redactor, redact_command
+from app.scenarios.redaction.fields import KEPT_TYPES
 from tests.scenarios.kubectl_dump import dump_yaml
 from tests.scenarios.small_clusters import as_text, deployment, item, node, owner
 
@@ -166,6 +168,27 @@ def test_revision_keeps_the_template_of_its_workload() -> None:
     revision = item("ControllerRevision", "db-1", data=data) | {"apiVersion": "apps/v1"}
     workload, revision = map(Redactor().document, (workload, revision))
     assert revision["data"]["spec"]["template"] == workload["spec"]["template"] | {"$patch": "replace"}
+
+
+@pytest.mark.parametrize(
+    ("uid", "is_real"),
+    [
+        ("6ba7b810-9dad-11d1-80b4-00c04fd430c8", True),
+        ("0e3c1c9a-58b1-4f0e-a6a8-3f1f5a1c2b7d", True),
+        ("made-up", True),
+        (public_uid("api1.70.123456"), False),
+        (public_uid("812.40"), False),
+    ],
+)
+@pytest.mark.parametrize(("type", "field"), [("submit-manifest", "manifest"), ("restore-objects", "objects")])
+def test_uid_alone_shows_whether_an_object_is_real(uid: str, is_real: bool, type: str, field: str) -> None:
+    applied = item("ConfigMap", "a", data={"a": MARK}) | {"metadata": {"name": "a", "uid": uid}}
+    document = applied | {
+        "metadata": applied["metadata"] | {"annotations": {LAST_APPLIED: json.dumps(applied)}}
+    }
+    command = redact_command({"type": type, field: json.dumps([document])}, Redactor())
+    assert (MARK not in command[field]) == is_real
+    assert redact_command(command, Redactor()) is command, "a recorded command is not redacted again"
 
 
 def test_annotations_that_the_simulation_reads_are_kept() -> None:

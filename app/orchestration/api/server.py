@@ -20,7 +20,6 @@ from app.orchestration.api.requests import translate
 from app.orchestration.api.traced import Arrival, traced_pod
 from app.orchestration.api.writes import request_event, response_event, write_operation
 from app.orchestration.manifests.restored import read_restored_text
-from app.orchestration.objects.hashing import client_uid
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.unstructured import is_idle
 from app.orchestration.patching import APPLY
@@ -261,7 +260,7 @@ class ApiServer:
 
     def _new_uid(self) -> str:
         self.created += 1
-        return client_uid(self.node, self.boot, self.created)
+        return f"{self.node}.{self.boot}.{self.created}"
 
     # Trace replay
 

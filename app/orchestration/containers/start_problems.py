@@ -12,7 +12,7 @@ from typing import Any
 
 from app.orchestration.containers.command import BASE_IMAGES, Document, unmodelled_fields
 from app.orchestration.containers.registry import BUILT_IN_IMAGES, official_name
-from app.orchestration.objects.hashing import public_uid
+from app.orchestration.objects.hashing import uuid_of
 from app.orchestration.objects.pod import Container, Pod
 from app.orchestration.objects.quantity import MEMORY, parse_quantity
 
@@ -73,7 +73,7 @@ def root_users(pod: Pod) -> dict[str, str]:
     if not pod.spec.extra or '"runAsNonRoot"' not in pod.spec.extra:
         return {}
     extra, containers = unmodelled_fields(pod.spec)
-    pod_id = f"{pod.metadata.name}_{pod.metadata.namespace}({public_uid(pod.metadata.uid)})"
+    pod_id = f"{pod.metadata.name}_{pod.metadata.namespace}({uuid_of(pod.metadata.uid)})"
     return {
         name: f'{problem} (pod: "{pod_id}", container: {name})'
         for name, fields in containers.items()

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from app.orchestration.containers.behaviour import Script, script_of
 from app.orchestration.containers.computation import Piece, computation_of
 from app.orchestration.kubelet.prober import Prober
-from app.orchestration.objects.hashing import public_uid
+from app.orchestration.objects.hashing import uuid_of
 from app.orchestration.objects.pod import (
     Container,
     ContainerState,
@@ -277,7 +277,7 @@ class ContainerRun:
         """Change the status from the last termination to CrashLoopBackOff."""
         self.last, metadata = self.terminated(), self.pod.metadata
         pause = go_duration(self.paused_us - self.finished_us)
-        pod_id = f"{metadata.name}_{metadata.namespace}({public_uid(metadata.uid)})"
+        pod_id = f"{metadata.name}_{metadata.namespace}({uuid_of(metadata.uid)})"
         message = f"back-off {pause} restarting failed container={self.name} pod={pod_id}"
         self.block(CRASH_LOOP, message, self.restart_at_us)
 

@@ -35,7 +35,7 @@ from app.orchestration.kubelet.resizing import OBSERVE_US, Resizing, needs_resta
 from app.orchestration.kubelet.status import conditions_of, lost_termination, phase_of
 from app.orchestration.kubelet.usage import memory_of, usage_of
 from app.orchestration.objects.event import NORMAL, WARNING, Note
-from app.orchestration.objects.hashing import public_uid
+from app.orchestration.objects.hashing import uuid_of
 from app.orchestration.objects.meta import Condition, with_condition
 from app.orchestration.objects.pod import FAILED, FINISHED, SUCCEEDED, Pod, PodStatus
 from app.orchestration.objects.pod import RUNNING as POD_RUNNING
@@ -271,7 +271,7 @@ class PodRun:
             pause_us = run.restart(at.now_us)
             if pause_us:
                 metadata = self.pod.metadata
-                pod_id = f"{metadata.name}_{metadata.namespace}({public_uid(self.uid)})"
+                pod_id = f"{metadata.name}_{metadata.namespace}({uuid_of(self.uid)})"
                 self._note(
                     WARNING, "BackOff", f"Back-off restarting failed container {run.name} in pod {pod_id}"
                 )

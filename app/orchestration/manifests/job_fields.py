@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from app.orchestration.objects.hashing import is_same_uid
 from app.orchestration.objects.pod import COMPLETION_INDEX
 
 Document = dict[str, Any]
@@ -34,7 +35,7 @@ def with_stored_labels(job: Document, current: Document, stored: dict[str, str])
         stored: The template's own labels.
     """
     labels, shown = _template_labels(job), _template_labels(current)
-    unchanged = [name for name in JOB_LABELS if labels.get(name) == shown[name]]
+    unchanged = [name for name in JOB_LABELS if is_same_uid(str(labels.get(name)), shown[name])]
     if not unchanged:
         return job
     own = {name: value for name, value in labels.items() if name not in unchanged}

@@ -11,7 +11,7 @@ from typing import Any
 from app.orchestration.manifests.job_fields import pod_labels, with_generated_selector, with_index_variable
 from app.orchestration.objects.autoscaler import METRIC_SOURCES
 from app.orchestration.objects.default_objects import DEFAULT_ACCOUNT
-from app.orchestration.objects.hashing import hex_digest, public_uid
+from app.orchestration.objects.hashing import hex_digest, uuid_of
 
 Document = dict[str, Any]
 VERSION = "v1.36.0+sim"
@@ -86,7 +86,7 @@ def _labelled(metadata: Document) -> Document:
 
 def _node(node: Document) -> Document:
     name = node["metadata"]["name"]
-    ids = {field: public_uid(f"{field}/{name}") for field in ("bootID", "systemUUID")}
+    ids = {field: uuid_of(f"{field}/{name}") for field in ("bootID", "systemUUID")}
     status = {
         **(node.get("status") or {}),
         "nodeInfo": {**_SYSTEM, **ids, "machineID": hex_digest(name)[:32]},

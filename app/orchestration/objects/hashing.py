@@ -18,6 +18,8 @@ _LETTERS = "bcdfghjklmnpqrstvwxz2456789"
 """No vowels, to avoid forming words, and no easily confused characters."""
 _SUFFIX_LENGTH = 5
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+_VERSION_AT, _PUBLIC_VERSION = 14, "8"
+"""RFC 9562 leaves version 8 to applications. Kubernetes issues version 4, so this digit tells the two apart."""
 
 
 def fnv32a(data: bytes) -> int:
@@ -54,17 +56,32 @@ def hex_digest(seed: str) -> str:
     return sha256(seed.encode()).hexdigest()
 
 
-def client_uid(api_server: str, boot: int, number: int) -> str:
-    """Return the store's UID for an object that a client creates."""
-    return f"{api_server}.{boot}.{number}"
+def uuid_of(uid: str) -> str:
+    """Return a UID as the version 4 UUID that names and messages contain. A UUID and "" are returned unchanged."""
+    return _as_uuid(uid, "4")
 
 
 def public_uid(uid: str) -> str:
-    """Return the version 4 UUID that clients see for a UID. A UUID and "" are returned unchanged.
+    """Return the UUID that clients see for a UID. A UUID and "" are returned unchanged.
 
     The store's own UIDs are short, which keeps the log small, and they show where an object came from.
     """
+    return _as_uuid(uid, _PUBLIC_VERSION)
+
+
+def is_public_uid(uid: str) -> bool:
+    """Check whether Synod issued a UUID, in whichever run."""
+    return _UUID.fullmatch(uid) is not None and uid[_VERSION_AT] == _PUBLIC_VERSION
+
+
+def is_same_uid(one: str, other: str) -> bool:
+    """Compare two UIDs in any of their forms. Stored commands may name an object by its version 4 UUID."""
+    one, other = public_uid(one), public_uid(other)
+    return one[:_VERSION_AT] == other[:_VERSION_AT] and one[_VERSION_AT + 1 :] == other[_VERSION_AT + 1 :]
+
+
+def _as_uuid(uid: str, version: str) -> str:
     if not uid or _UUID.fullmatch(uid):
         return uid
     digits = hex_digest(uid)
-    return f"{digits[:8]}-{digits[8:12]}-4{digits[13:16]}-a{digits[17:20]}-{digits[20:32]}"
+    return f"{digits[:8]}-{digits[8:12]}-{version}{digits[13:16]}-a{digits[17:20]}-{digits[20:32]}"

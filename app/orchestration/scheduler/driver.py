@@ -16,7 +16,7 @@ from msgspec.structs import replace
 
 from app.orchestration.objects.disruption_budget import PodDisruptionBudget
 from app.orchestration.objects.event import NORMAL, Note
-from app.orchestration.objects.hashing import public_uid
+from app.orchestration.objects.hashing import uuid_of
 from app.orchestration.objects.namespace import Namespace
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.pod import PREEMPTED, Pod
@@ -362,7 +362,7 @@ class SchedulerDriver:
             if on_stored.terminating:
                 continue  # already terminating: don't delete it again
             uid = on_stored.metadata.uid
-            message = f"Preempted by pod {public_uid(pod.uid)} on node {node}"
+            message = f"Preempted by pod {uuid_of(pod.uid)} on node {node}"
             note = Note(Pod.KIND, victim.pod, NORMAL, "Preempted", message, pod.scheduler_name)
             yield DeleteObject(
                 Pod.KIND, victim.pod, at.wall_us, PREEMPTED, uid, ballot=self.ballot, notes=(note,)

@@ -16,7 +16,7 @@ from app.orchestration.manifests.render import resource_version, uid_of
 from app.orchestration.manifests.scale import scale_of, with_scale
 from app.orchestration.manifests.strict import check_fields
 from app.orchestration.objects.api_status import ApiError
-from app.orchestration.objects.hashing import public_uid
+from app.orchestration.objects.hashing import is_same_uid
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.protocol.client_operations import ApiWrite
 from app.orchestration.protocol.commands import APPLY, CREATE, EDIT, UPDATE, ApiRequest
@@ -76,7 +76,7 @@ def check_preconditions(old: KubeObject, uid: str, revision: str, explain: bool 
     """
     metadata = old.metadata
     start = f'Operation cannot be fulfilled on {resource(old.KIND)} "{metadata.name}"'
-    if uid and public_uid(uid) != uid_of(old):
+    if uid and not is_same_uid(uid, uid_of(old)):
         problem = f"Precondition failed: UID in precondition: {uid}, UID in object meta: {uid_of(old)}"
         raise ApiError("Conflict", f"{start}: {problem}")
     if revision in ("", metadata.resource_version):
@@ -175,7 +175,7 @@ def _client_side_apply(manifest: Document, current: Document | None, namespaced:
 
 def _is_copy(manifest: Document, current: Document) -> bool:
     """Return whether a manifest is an edited copy of this very object."""
-    return bool(public_uid(str(manifest["metadata"].get("uid") or "")) == current["metadata"]["uid"])
+    return is_same_uid(str(manifest["metadata"].get("uid") or ""), current["metadata"]["uid"])
 
 
 def _previous(manifest: Document, current: Document) -> Document:

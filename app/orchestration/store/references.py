@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from app.orchestration.objects.hashing import public_uid
+from app.orchestration.objects.hashing import is_same_uid
 from app.orchestration.objects.meta import KubeObject, ObjectReference, OwnerReference, key_of
 from app.orchestration.objects.persistent_volume import PersistentVolume
 from app.orchestration.store.tables import Tables
@@ -29,6 +29,6 @@ def _resolve[Reference: (OwnerReference, ObjectReference)](
     reference: Reference, target: KubeObject | None, known: list[str]
 ) -> Reference:
     for uid in known if target is None else (target.metadata.uid, *known):
-        if public_uid(uid) == reference.uid:
+        if is_same_uid(uid, reference.uid):
             return replace(reference, uid=uid)
     return reference

@@ -23,7 +23,9 @@ from app.orchestration.containers.servers import KNOWN_PATHS
 from app.orchestration.manifests.incoming import DEPTH_MAX
 from app.orchestration.manifests.last_applied import LAST_APPLIED, encode_last_applied
 from app.orchestration.objects import KINDS
-from app.orchestration.objects.redacted import PREFIX
+from app.orchestration.objects.hashing import is_public_uid
+from app.orchestration.objects.meta import IMPORTED_UID
+from app.orchestration.objects.redacted import PREFIX, is_placeholder
 from app.orchestration.objects.schema import known_fields
 from app.orchestration.patching.strategic import field_of
 from app.scenarios.redaction.command_lines import CommandLines
@@ -60,6 +62,13 @@ _READ_ANNOTATION = re.compile(
 POLICY_PARTS = METADATA, SPEC = ".metadata", ".spec"
 """A prediction asks which of these parts of an object the expressions of an admission policy mention."""
 _SWITCHES = ("true", "false", "enabled", "disabled", "on", "off")
+
+
+def is_foreign(uid: object) -> bool:
+    """Check whether a value is the UID of an object in a real cluster."""
+    if not isinstance(uid, str) or not uid:
+        return False
+    return not (is_public_uid(uid) or is_placeholder(uid) or uid.startswith(IMPORTED_UID))
 
 
 @lru_cache(maxsize=256)
@@ -134,6 +143,8 @@ class Redactor:
                 result[key] = item
             elif name not in known:
                 result[key] = self._unknown(item, "other")
+            elif name == "uid" and is_foreign(item):
+                result[key] = self.placeholder(item)
             elif group := GROUPS.get(name) or GROUPS.get(f"{type_name}.{name}"):
                 result[key] = self._free_form(item, type_name, name, group)
             else:

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from itertools import islice
 
 from app.checking.health.effects_gen import EFFECTS
-from app.orchestration.objects.hashing import public_uid
+from app.orchestration.objects.hashing import uuid_of
 from app.orchestration.objects.quantity import parse_quantity
 from app.vocabulary.base import Fields
 from app.vocabulary.fault_effects import DEGRADING_LINKS
@@ -112,7 +112,7 @@ def degrades_links(fault: Problem) -> bool:
 def preemption_cause(context: Context, message: str) -> Action | None:
     """Return the action that created the pod whose UID a `Preempted` Event names."""
     for pod in islice(reversed(context.inventory.pods.values()), PREEMPTORS_MAX):
-        if not pod.node and public_uid(pod.uid) in message:
+        if not pod.node and uuid_of(pod.uid) in message:
             owner = context.inventory.subjects.get(pod.owner)
             return latest(owner.changed_by, owner.reduced_by) if owner else pod.created_by
     return None

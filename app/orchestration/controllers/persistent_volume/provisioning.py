@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from app.orchestration.objects.hashing import public_uid
+from app.orchestration.objects.hashing import uuid_of
 from app.orchestration.objects.meta import ObjectMeta
 from app.orchestration.objects.node import HOSTNAME_LABEL, ZONE_LABEL, Node
 from app.orchestration.objects.persistent_volume import (
@@ -42,7 +42,7 @@ def new_volume(
     allowed = [node for node in nodes if kind.allows(node.metadata.labels)]
     if not allowed:
         return None
-    spec, name = claim.spec, f"pvc-{public_uid(claim.metadata.uid)}"
+    spec, name = claim.spec, f"pvc-{uuid_of(claim.metadata.uid)}"
     return PersistentVolume(
         ObjectMeta(name, annotations={PROVISIONED_BY: kind.provisioner}),
         VolumeSpec(
