@@ -7,6 +7,7 @@ from collections.abc import Callable
 from contextvars import Context
 from functools import partial
 from pathlib import Path
+from secrets import token_bytes
 from typing import Any
 
 import msgspec
@@ -81,6 +82,9 @@ class Engine:
         synod.runs.hub.transport = self._sockets
         LiveEvents(self._sockets, ViewerService(synod.runs, synod.classroom), events_per_second=0)
         synod.start()
+        synod.runs.secret = token_bytes(
+            KEY_BYTES
+        )  # Placeholders do need one, because they leave the browser.
         # The first formatted message loads Fluent, which would delay the first command.
         translate("error-busy", count=1)
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 import click
 
-from app.cli.base import command
+from app.cli.base import command, load_settings
 from app.cli.client import RejectedError, Server, server_options
 from app.cli.last_import import remember_import
 from app.cli.open_file import wait_for_import
@@ -23,7 +23,9 @@ from app.i18n import translate
 def import_cluster(server: Server, paths: tuple[str, ...], seed: int) -> None:
     """Upload Kubernetes objects, without their credentials, and start a run with them."""
     from app.cli.dump_files import in_files, read_dump
+    from app.history.signing import load_or_create_key
     from app.scenarios.cluster_import import redact
+    from app.scenarios.redaction.placeholders import sender_key
 
     dump, unrelated = read_dump(paths)
     nodes = [str(one["metadata"].get("name")) for one in dump.documents if one["kind"] == "Node"]
@@ -31,7 +33,8 @@ def import_cluster(server: Server, paths: tuple[str, ...], seed: int) -> None:
         from app.scenarios.cluster_import.dump import DUMP_COMMAND
 
         raise in_files(paths, translate("error-import-no-node", command=DUMP_COMMAND))
-    redact(dump)  # The server does so too, but must not receive the values.
+    # The server must not receive the values. If it is this user's own, it has the same key.
+    replaced = redact(dump, sender_key(load_or_create_key(load_settings().snapshot_key)))
     server.timeout_s = None
     try:
         job = server.request("POST", "/openings/cluster", json={"objects": dump.text(), "seed": seed})
@@ -44,7 +47,7 @@ def import_cluster(server: Server, paths: tuple[str, ...], seed: int) -> None:
     run, counts = created["run"], created["counts"]
     remember_import(run, nodes)
     report = {"left_out": [*unrelated, *created["left_out"]], "assumed": created.get("assumed", [])}
-    report["replaced"] = created.get("replaced", [])
+    report["replaced"] = list(replaced)
     print_result({"run": run, "counts": counts, **report}, lambda _: translate("cli-run-started", run=run))
     warn(translate("cli-import-summary", run=run, counts=", ".join(map(_counted, counts.items()))))
     print_report(**report)

@@ -12,12 +12,9 @@ import traceback
 from collections.abc import Callable, Sequence
 from typing import Any
 
-import msgspec
-
 from app.checking.invariants import Checker
 from app.i18n import without_full_stop
 from app.orchestration.api.secrets import Sealed, SecretValues
-from app.orchestration.protocol.commands import ApiRequest, RestoreObjects
 from app.runs.feed import REAL_TIME_SLICE_US, SLICE_US, Feed, FeedRecorder
 from app.runs.frames import Frames
 from app.runs.info import run_metadata
@@ -38,9 +35,7 @@ from app.runs.snapshot import Snapshots
 from app.runs.step import Step
 from app.runs.until import Until
 from app.runs.upgrade import UpgradeJournal, open_journal
-from app.scenarios.redaction import Redactor, redact_command
 from app.vocabulary.base import Command, Entry, Refused
-from app.vocabulary.commands import SubmitManifest, Together
 from app.vocabulary.sender import Sender
 
 PROGRESS_INTERVAL_S = 0.25
@@ -89,7 +84,6 @@ class LiveRun:
         self._responses = ResponseCache(commands, bool(stored.origin))
         sealed = (Sealed(one.command, one.secrets) for one in commands)
         self.secrets = lane.compute(lambda: SecretValues(sealed))
-        self._redactor = Redactor()
         self._unrecorded: UnrecordedCommand | None = None
         self._sent_condition: dict[str, Any] = {}
         self._outage, self._step, self._intervals = Outage(stored.run), Step(), Intervals()
@@ -261,25 +255,16 @@ class LiveRun:
             self._fail(error)
             return self._responses.get(id) or Refused("run-failed", {"run": self.run})
 
-    def redact(self, command: Command) -> Command:
-        """Return a client's command without the credentials of a real cluster, or the same object if it has none."""
-        if not isinstance(command, ApiRequest | RestoreObjects | SubmitManifest | Together):
-            return command
-        plain = msgspec.to_builtins(command)
-        redacted = redact_command(plain, self._redactor)
-        return command if redacted is plain else msgspec.convert(redacted, type(command))
-
     def _submit_now(
         self, id: str, command: Command, check_target: bool, sender: Sender | None
     ) -> CommandAccepted | Refused:
         self._snapshots.keep_recent()
-        redacted = self.redact(command)
-        safe, sealed = self.secrets.seal_command(redacted, literal=True)
+        safe, sealed = self.secrets.seal_command(command, literal=True)
         entries = safe if isinstance(safe, Refused) else self.run_state.world.take(safe, check_target)
         if isinstance(entries, Refused):
             self._responses.add_refused(id, entries)
             return entries
-        taken = CommandAccepted(entries[0].seq, entries[0].at_us, redacted is not command)
+        taken = CommandAccepted(entries[0].seq, entries[0].at_us)
         self.secrets.remember(sealed)
         self.used_s = self._clock()
         if taken.seq in (self.run_state.world.open_commands() or ()):

@@ -23,11 +23,10 @@ def escaped_id(id: str) -> str:
 
 
 class CommandAccepted(msgspec.Struct, frozen=True):
-    """A command was accepted as entry `seq` at `at_us`. redacted: it lost the credentials of a real cluster."""
+    """A command was accepted as entry `seq` at `at_us`."""
 
     seq: int
     at_us: int
-    redacted: bool = False
 
 
 class UnrecordedCommand(msgspec.Struct, frozen=True):

@@ -52,5 +52,4 @@ def submit(
     if isinstance(response, Refused):
         return Refused(response.code, {**response.fields, "run": live.run, "run_label": label})
     result = CommandResult(response.seq, str(command.__struct_config__.tag), initial_status(command))
-    sentence = result.describe(label)
-    return Accepted(response.seq, response.at_us, live.run, result.status, sentence, response.redacted)
+    return Accepted(response.seq, response.at_us, live.run, result.status, result.describe(label))

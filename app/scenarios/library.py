@@ -26,7 +26,7 @@ from app.scenarios.external_plugins import remove_unknown_plugins
 from app.scenarios.kinds import wrong_kind_message
 from app.scenarios.loader import FOLDER, SUFFIXES, read_scenario_text
 from app.scenarios.pasted import read_command
-from app.scenarios.redaction import Redactor
+from app.scenarios.redaction.placeholders import COMMANDS, Numbered
 from app.scenarios.yaml_text import ManifestTextError
 from app.vocabulary.events import CommandTaken
 from app.vocabulary.ids import SECOND
@@ -136,10 +136,10 @@ def load_workload(name: str) -> Workload:
 
 def read_workload(text: str, name: str) -> Workload:
     """Parse commands from JSON Lines, a JSON list or log entries. Raises ScenarioError."""
-    redactor = Redactor()
+    placeholders = Numbered(COMMANDS, text)
     try:
         found = [
-            (validate_command(plain, f"{name}, {at}", redactor), f"{name}, {at}")
+            (validate_command(plain, f"{name}, {at}", placeholders), f"{name}, {at}")
             for at, plain in json_values(text)
         ]
     except JsonError as error:
@@ -150,7 +150,7 @@ def read_workload(text: str, name: str) -> Workload:
     )
 
 
-def validate_command(plain: Any, where: str, redactor: Redactor) -> dict[str, Any]:
+def validate_command(plain: Any, where: str, placeholders: Numbered) -> dict[str, Any]:
     """Validate and normalise one command of a workload. Raises ScenarioError."""
     if isinstance(plain, dict) and plain.get("type") == CommandTaken.__struct_config__.tag:
         # The format printed by `synod runs log --type command-taken`.
@@ -163,7 +163,7 @@ def validate_command(plain: Any, where: str, redactor: Redactor) -> dict[str, An
         raise ScenarioError(translate("error-command-time", where=where, value=repr(at_us)))
     try:
         if isinstance(command, dict):
-            command = read_command(command, redactor)
+            command = read_command(command, placeholders)
         return {"at_us": at_us, "command": msgspec.to_builtins(decode_command(command))}
     except ManifestTextError as error:
         message = translate_code("refused", error.refused.code, error.refused.fields)

@@ -29,6 +29,7 @@ from app.scenarios.fields import with_durations, with_strict_initial
 from app.scenarios.kinds import wrong_kind_message
 from app.scenarios.legacy import without_removed_settings
 from app.scenarios.redaction import redact_objects
+from app.scenarios.redaction.placeholders import Numbered
 from app.scenarios.setting_values import SettingError
 from app.scenarios.settings import SETTINGS, with_settings
 from app.world.scenario import Scenario, ScenarioError, check, type_for, unknown_protocol
@@ -163,7 +164,7 @@ def _complete(document: dict[str, Any], lines: Lines, source: str) -> Scenario:
             raise SettingError(name, translate("error-extends-missing", setting=name))
     document = with_strict_initial(with_durations(document, ()))
     if "objects" in document:
-        document["objects"] = redact_objects(document["objects"])
+        document["objects"] = redact_objects(document["objects"], Numbered(earlier=str(document["objects"])))
     try:
         scenario = msgspec.convert(document, type_for(document))
     except msgspec.ValidationError as error:

@@ -10,7 +10,8 @@ import msgspec
 from app.i18n import translate
 from app.orchestration.manifests.schemas import without_schemas
 from app.scenarios.document import warn_once
-from app.scenarios.redaction import Redactor, redact_command
+from app.scenarios.redaction import redact_command
+from app.scenarios.redaction.placeholders import Numbered
 from app.scenarios.yaml_text import manifest_command
 from app.vocabulary.commands import SubmitManifest, Together
 
@@ -36,10 +37,11 @@ def with_manifests(command: PlainCommand, read: Callable[[str], str] = read_mani
     return {**command, "manifest": read(manifest)}
 
 
-def read_command(command: PlainCommand, redactor: Redactor | None = None) -> PlainCommand:
+def read_command(command: PlainCommand, placeholders: Numbered) -> PlainCommand:
     """Prepare a command of a file or a program; see `redact_command`. Raises ManifestTextError."""
     command = with_manifests(command, read_manifest_unless_recorded)
-    if (redacted := redact_command(command, redactor)) is not command:
+    placeholders.avoid(str(command))
+    if (redacted := redact_command(command, placeholders)) is not command:
         warn_once(translate("import-redacted"))
     return redacted
 

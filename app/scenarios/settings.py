@@ -16,6 +16,7 @@ from app.scenarios.document import Where, locate_error, split_path
 from app.scenarios.fields import assign, assignments, dotted, field_types, with_strict_initial
 from app.scenarios.legacy import without_removed_settings
 from app.scenarios.redaction import redact_objects
+from app.scenarios.redaction.placeholders import Numbered, Placeholders
 from app.scenarios.setting_values import (
     ConflictError,
     SettingError,
@@ -169,10 +170,16 @@ def parse_assignments(texts: Iterable[str]) -> dict[str, str]:
     return settings
 
 
-def without_credentials(settings: Mapping[str, object]) -> Mapping[str, object]:
-    """Redact the objects of a real cluster in settings, whose text also goes into labels. Raises SettingError."""
+def without_credentials(
+    settings: Mapping[str, object], placeholders: Placeholders | None = None
+) -> Mapping[str, object]:
+    """Redact the objects of a real cluster in settings, before they are kept or shown. Raises SettingError.
+
+    placeholders: by default, numbers. That suffices only for a scenario without placeholders of its own.
+    """
     given = {name: parse_text(name, value) for name, value in settings.items() if name.startswith("objects")}
-    redacted = {name: redact_objects(value) for name, value in given.items()}
+    placeholders = placeholders or Numbered(earlier=str(given))
+    redacted = {name: redact_objects(value, placeholders) for name, value in given.items()}
     return {**settings, **{name: value for name, value in redacted.items() if value is not given[name]}}
 
 
@@ -194,7 +201,7 @@ def with_settings(scenario: Scenario, settings: Mapping[str, object]) -> Scenari
         raise invalid("settings", settings, translate("error-setting-form-mapping"))
     if len(settings) > SETTINGS_MAX:
         raise SettingError("", translate("error-setting-count", limit=SETTINGS_MAX))
-    settings = without_credentials(settings)
+    settings = without_credentials(settings, Numbered(earlier=f"{scenario.objects} {settings}"))
     about = describe(scenario.name, settings)[:ABOUT_MAX]
     short = {name: parse_text(name, value) for name, value in settings.items() if name in SETTINGS}
     short |= {name: short[name].lower() for name in ("protocol", "reads") if isinstance(short.get(name), str)}

@@ -80,9 +80,9 @@ class Run:
         self._start(chosen, seed)
 
     def _start(self, scenario: Scenario, seed: int) -> None:
-        from app.scenarios.redaction import Redactor
+        from app.scenarios.redaction.placeholders import COMMANDS, Numbered
 
-        self._redactor = Redactor()
+        self._placeholders = Numbered(COMMANDS)
         self.not_repeated: list[str] = []
         self.entries: list[Entry] = []
         self.verdicts: list[Verdict] = []
@@ -208,7 +208,7 @@ class Run:
         before = len(self.entries)
         self._runner.check_targets = not ignore_not_found
         try:
-            plain = read_command({"type": name, **fields}, self._redactor)
+            plain = read_command({"type": name, **fields}, self._placeholders)
             refused = self._runner.take(decode_command(plain))
         except ManifestTextError as error:
             refused = error.refused
@@ -244,6 +244,7 @@ class Run:
             raise Error(str(error)) from None
         run = Run.__new__(Run)
         run._start(plan.scenario(), seed)
+        run._placeholders = self._placeholders
         run.not_repeated = play(plan, run._world, run._record)
         return run
 

@@ -8,6 +8,7 @@ from contextlib import suppress
 from typing import Any, TypeVar
 
 import msgspec
+from msgspec.structs import replace
 
 from app.environment.config import Settings
 from app.history.archive import Archive, StoredCommand, StoredRun
@@ -32,6 +33,8 @@ from app.runs.submission import Accepted, submit
 from app.runs.until import Until, parse_until
 from app.scenarios.pasted import read_manifest, with_manifests
 from app.scenarios.plugin_files import plugin_fingerprint
+from app.scenarios.redaction import redact_command
+from app.scenarios.redaction.placeholders import keyed, sender_key
 from app.scenarios.yaml_text import ManifestTextError
 from app.server.common.errors import RefusedError, RunNotReadyError
 from app.server.common.host import Host
@@ -97,7 +100,8 @@ class RunControl:
         self.database, settings = database, self.settings
         database.upgrade()
         code_version = source_fingerprint() + plugin_fingerprint()
-        signer = SnapshotSigner(load_or_create_key(settings.snapshot_key), code_version)
+        self.secret = load_or_create_key(settings.snapshot_key)
+        signer = SnapshotSigner(self.secret, code_version)
         self.reader = Reader(database)
         self.engine = self._engine or real_engine()
         self.archive = Archive(database, settings.retain_bytes, signer, self.engine.core_version)
@@ -278,8 +282,10 @@ class RunControl:
         light: the caller knows that the command causes no long step.
         sender: by default, whoever has made the current HTTP request.
         """
+        sender = sender or Sender.of(creator.get().student)
         try:
-            command = self.engine.decode_command(with_manifests(without_acceptance(request), _read_manifest))
+            given = self.engine.decode_command(with_manifests(without_acceptance(request), _read_manifest))
+            command = self.redact(given, sender.student or "")
         except ManifestTextError as error:
             return error.refused
         except (msgspec.ValidationError, ValueError, RecursionError) as error:
@@ -288,7 +294,6 @@ class RunControl:
         if (has_list or is_write(request)) and not light:
             self.expect_long_steps(run)
         until_s = time.monotonic() + self.settings.api_timeout_s
-        sender = sender or Sender.of(creator.get().student)
         while isinstance(
             result := self.call_on_run(run, lambda live: submit(live, id, command, check_target, sender)),
             UnrecordedCommand,
@@ -296,7 +301,17 @@ class RunControl:
             if time.monotonic() > until_s:
                 raise self._timeout_error()
             self.host.sleep(UNRECORDED_POLL_S)
-        return result
+        return result if isinstance(result, Refused) else replace(result, redacted=command is not given)
+
+    def placeholder_key(self, student: str = "") -> bytes:
+        """Return the key for the placeholders of a student, by default of whoever has made the current HTTP request."""
+        return sender_key(self.secret, student or creator.get().student)
+
+    def redact[C: Command](self, command: C, student: str = "") -> C:
+        """Return a client's command without the credentials of a real cluster, or the same object if it has none."""
+        plain, placeholders = msgspec.to_builtins(command), keyed(self.placeholder_key(student))
+        redacted = parse_in_thread(lambda: redact_command(plain, placeholders), len(str(plain)))
+        return command if redacted is plain else msgspec.convert(redacted, type(command))
 
     def expect_long_steps(self, run: str) -> None:
         """Move a run to its lane before a request whose cost depends on its content."""

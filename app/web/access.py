@@ -10,11 +10,11 @@ from collections.abc import Callable
 from enum import Enum
 from typing import Any, TypeVar
 
-from flask import Flask, Response, current_app, g, request
+from flask import Flask, Response, current_app, g, has_request_context, request
 from werkzeug import Request
 from werkzeug.wrappers import Response as BaseResponse
 
-from app.history.ownership import NO_STUDENT, creator
+from app.history.ownership import NO_STUDENT, Creator, creator
 from app.i18n import translate_code
 from app.kubeapi.http.access import secret_of
 from app.orchestration.objects.api_status import ApiError
@@ -130,6 +130,8 @@ def kubernetes_caller() -> Callable[[str, str], str]:
     def role_of(run: str, secret: str) -> str:
         """Return the role that the token, or a reader's secret in the URL, has on a run. Raises ApiError."""
         caller = "" if granted == "drive" else reader_of(run, secret)
+        if has_request_context():
+            creator.set(Creator(caller))
         try:
             found = classroom.role_on(caller, run) if caller else granted
             withheld = classroom.withheld_from(caller, run)

@@ -163,9 +163,9 @@ def test_import_neither_sends_nor_stores_credentials(url: str, directory: Path, 
     text = as_text([node("n1"), *deployment("web", "n1", containers=[container])])
     (directory / "all.json").write_text(text)
 
-    def read_cluster_as_sent(dump: Dump) -> ImportedCluster:
+    def read_cluster_as_sent(dump: Dump, key: bytes) -> ImportedCluster:
         assert "hunter2" not in dump.text()
-        return read_for_run(dump)
+        return read_for_run(dump, key)
 
     with monkeypatch.context() as patch:
         patch.setattr("app.server.files.cluster_import.read_for_run", read_cluster_as_sent)

@@ -40,6 +40,10 @@ def test_command_is_saved_before_it_is_acknowledged(worker):
     assert worker.stored_file() == worker.file.read_bytes()
 
 
+def test_placeholders_do_not_use_the_public_key_of_snapshots(worker):
+    assert worker.engine.synod.runs.secret != worker.file.with_name("key").read_bytes()
+
+
 def test_only_the_watched_database_is_never_checkpointed(tmp_path):
     ChangedPages(tmp_path / "watched.sqlite")
     for name, count in {"watched": 0, "other": 1}.items():

@@ -17,7 +17,8 @@ from app.orchestration.containers.probes import Outcomes
 from app.orchestration.manifests import objects_of
 from app.orchestration.objects.meta import IMPORTED_UID, OwnerReference
 from app.orchestration.settings import KubeSettings
-from app.scenarios.redaction import Redactor
+from app.scenarios.redaction.fields import Redactor
+from app.scenarios.redaction.placeholders import Numbered, keyed
 from app.vocabulary.base import Refused
 from app.vocabulary.ids import SECOND
 from app.world.registry import decode_command
@@ -102,11 +103,11 @@ def behaviour(document: Document) -> list[Any]:
 def check_container(container: Document) -> None:
     for policy in ("Always", "Never"):
         pod = item("Pod", "a", spec={"restartPolicy": policy, "containers": [{"name": "main", **container}]})
-        redacted = Redactor().document(pod)
+        redacted = Redactor(Numbered()).document(pod)
         assert MARK not in json.dumps(redacted)
         assert behaviour(redacted) == behaviour(pod), container
-        # `runs import-cluster` redacts a dump, and the server does so again.
-        assert behaviour(Redactor().document(redacted)) == behaviour(pod), container
+        # `runs import-cluster` redacts a dump, and the server does so again if it has no UIDs.
+        assert behaviour(Redactor(keyed(b"key")).document(redacted)) == behaviour(pod), container
 
 
 @pytest.mark.parametrize("name", CONTAINERS)
@@ -138,7 +139,7 @@ def test_random_scripts_behave_like_their_originals(seed: int) -> None:
 
 def test_command_that_a_user_adds_cannot_read_a_placeholder() -> None:
     pod = item("Pod", "a", spec={"containers": [{"name": "main", **BUSYBOX, **DELAY}]})
-    redacted = Redactor().document(pod)
+    redacted = Redactor(Numbered()).document(pod)
     redacted["spec"]["containers"][0] |= shell("sleep $DELAY")
     assert behaviour(redacted)[1].exit_code == 0
 
@@ -173,7 +174,7 @@ def history(containers: list[Document]) -> list[Counter[Any]]:
 @pytest.mark.slow
 def test_imported_cluster_behaves_like_its_original(monkeypatch: pytest.MonkeyPatch) -> None:
     redacted = history(list(CONTAINERS.values()))
-    monkeypatch.setattr("app.scenarios.cluster_import.redact", lambda _: ())
+    monkeypatch.setattr("app.scenarios.cluster_import.redact", lambda *_: ())
     assert redacted == history(list(CONTAINERS.values()))
     assert redacted[1]["app0", True, False, 0] == 2, "nginx is healthy after its rollout"
     assert any(restarts for *_, restarts in redacted[1]), "other pods are not"

@@ -18,8 +18,9 @@ from app.orchestration.objects.schema import known_fields
 from app.orchestration.patching.strategic import strategic_merge_patch
 from app.scenarios.cluster_import import read_for_run, redact
 from app.scenarios.cluster_import.dump import Document, Dump
-from app.scenarios.redaction import Redactor, redact_command
-from app.scenarios.redaction.fields import KEPT_TYPES
+from app.scenarios.redaction import redact_command
+from app.scenarios.redaction.fields import KEPT_TYPES, Redactor
+from app.scenarios.redaction.placeholders import Numbered
 from tests.scenarios.kubectl_dump import dump_yaml
 from tests.scenarios.small_clusters import as_text, deployment, item, node, owner
 
@@ -154,7 +155,7 @@ def test_patch_has_the_effect_of_its_original() -> None:
     pod = {"$setElementOrder/containers": [{"name": "main"}], "containers": [container]}
     spec = {"strategy": {"$retainKeys": ["type"], "type": "Recreate"}, "template": {"spec": pod}}
     patch = {"metadata": {"$deleteFromPrimitiveList/finalizers": ["a.io/b"]}, "spec": spec}
-    redact = partial(Redactor().document, table="Deployment")
+    redact = partial(Redactor(Numbered()).document, table="Deployment")
     assert strategic_merge_patch(redact(current), redact(patch)) == redact(
         strategic_merge_patch(current, patch)
     )
@@ -166,7 +167,7 @@ def test_revision_keeps_the_template_of_its_workload() -> None:
     workload = owner("StatefulSet", "db", {"containers": [CONTAINER]})
     data = {"spec": {"template": workload["spec"]["template"] | {"$patch": "replace"}}}
     revision = item("ControllerRevision", "db-1", data=data) | {"apiVersion": "apps/v1"}
-    workload, revision = map(Redactor().document, (workload, revision))
+    workload, revision = map(Redactor(Numbered()).document, (workload, revision))
     assert revision["data"]["spec"]["template"] == workload["spec"]["template"] | {"$patch": "replace"}
 
 
@@ -186,9 +187,9 @@ def test_uid_alone_shows_whether_an_object_is_real(uid: str, is_real: bool, type
     document = applied | {
         "metadata": applied["metadata"] | {"annotations": {LAST_APPLIED: json.dumps(applied)}}
     }
-    command = redact_command({"type": type, field: json.dumps([document])}, Redactor())
+    command = redact_command({"type": type, field: json.dumps([document])}, Numbered())
     assert (MARK not in command[field]) == is_real
-    assert redact_command(command, Redactor()) is command, "a recorded command is not redacted again"
+    assert redact_command(command, Numbered()) is command, "a recorded command is not redacted again"
 
 
 def test_annotations_that_the_simulation_reads_are_kept() -> None:
@@ -221,7 +222,7 @@ def test_placeholders_change_nothing_that_an_import_reports(
     text: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cluster = read_for_run(Dump(text))
-    monkeypatch.setattr("app.scenarios.cluster_import.redact", lambda _: ())
+    monkeypatch.setattr("app.scenarios.cluster_import.redact", lambda *_: ())
     original = read_for_run(Dump(text))
     for field in ("machines", "counts", "left_out", "assumed", "gaps"):
         assert getattr(cluster, field) == getattr(original, field)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import io
+import json
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -220,6 +221,25 @@ def test_lesson_opened_by_a_student_is_shared_and_read_only(room: Class) -> None
     assert room.synod.runs.archive.default_run().run != run
     assert student.post("/class/progress", lesson=lesson["id"], step=10**30).status_code == 422
     assert student.post("/class/progress", lesson="missing", step=1).status_code == 404
+
+
+def test_student_cannot_test_guesses_against_the_placeholders_of_others(room: Class) -> None:
+    student = room.join()
+    run = student.sandbox()
+    real = {
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": {"name": "a", "uid": "1"},
+        "data": {"a": "b"},
+    }
+
+    def placeholders(member: Member) -> set[str]:
+        url = f"{member.kubernetes_url(run)}/api/v1/namespaces/default/configmaps?dryRun=All"
+        [previewed] = member.post(f"/runs/{run}/preview", manifest=json.dumps(real)).json["objects"]
+        return {one["data"]["a"] for one in (browser(room.app).post(url, json=real).json, previewed["after"])}
+
+    [own], [other] = placeholders(student), placeholders(room.lecturer)
+    assert own != other
 
 
 def test_kubeconfig_controls_only_the_students_own_run(room: Class) -> None:

@@ -19,9 +19,9 @@ PREDICTIONS_S_MAX = 300
 """A server skips the nodes that it has not reached by then. The command line has no limit."""
 
 
-def import_job(text: str, language: str) -> Plain:
-    """Convert a dump to an `ImportedCluster`."""
-    return _answer(text, language, read_for_run)
+def import_job(text: str, language: str, key: str) -> Plain:
+    """Convert a dump to an `ImportedCluster`. key: that of its placeholders, in hexadecimal."""
+    return _answer(text, language, lambda dump: read_for_run(dump, bytes.fromhex(key)))
 
 
 def targets_job(text: str, language: str) -> Plain:

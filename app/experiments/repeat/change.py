@@ -20,7 +20,8 @@ from app.scenarios.document import parse_document
 from app.scenarios.library import load_profile, shipped_profiles, with_profile
 from app.scenarios.pasted import with_manifests
 from app.scenarios.redaction import redact_command
-from app.scenarios.settings import with_settings
+from app.scenarios.redaction.placeholders import Placeholders
+from app.scenarios.settings import with_settings, without_credentials
 from app.scenarios.topology import voters
 from app.scenarios.yaml_text import ManifestTextError
 from app.vocabulary.base import Refused
@@ -109,8 +110,11 @@ def changed_scenario(scenario: Scenario, settings: Mapping[str, Any]) -> Scenari
     return replace(with_settings(scenario, settings), about=scenario.about)
 
 
-def validated(plan: Plan, change: Change) -> Change:
-    """Return a change with its manifests as JSON, and without Secret values. Raises RepeatError."""
+def validated(plan: Plan, change: Change, placeholders: Placeholders | None = None) -> Change:
+    """Return a change with its manifests as JSON, and without Secret values. Raises RepeatError or SettingError.
+
+    placeholders: for a user's change, which may have the credentials of a real cluster.
+    """
     steps = {step.number: step for step in plan.steps}
     kills = (*change.restart, *change.out_of_service)
     for number in (*change.remove, *change.edit, *change.pin, *kills):
@@ -122,12 +126,16 @@ def validated(plan: Plan, change: Change) -> Change:
         raise RepeatError("late-transfer", most_us=TRANSFER_DELAY_US_MAX)
     secrets = SecretValues(Sealed(step.commands[0], {}) for step in plan.steps if change.edit)
     edit = {
-        number: _validated_fields(steps[number], fields, secrets) for number, fields in change.edit.items()
+        number: _validated_fields(steps[number], fields, secrets, placeholders)
+        for number, fields in change.edit.items()
     }
-    return replace(change, edit=edit)
+    settings = without_credentials(change.settings, placeholders)
+    return replace(change, edit=edit, settings=dict(settings))
 
 
-def _validated_fields(step: Step, fields: Plain, secrets: SecretValues) -> Plain:
+def _validated_fields(
+    step: Step, fields: Plain, secrets: SecretValues, placeholders: Placeholders | None
+) -> Plain:
     types = (step.type, "add-learner") if step.type == "add-replica" else (step.type,)
     if len(step.commands) > 1 or fields.get("type", step.type) not in types or "accepted" in fields:
         raise RepeatError("not-editable", number=step.number)
@@ -135,8 +143,9 @@ def _validated_fields(step: Step, fields: Plain, secrets: SecretValues) -> Plain
         merged = _merged(step.commands[0], fields)
         if isinstance(fields.get("object"), str):
             merged["object"] = msgspec.json.encode(parse_document(fields["object"], "object")).decode()
+        merged = with_manifests(merged) if "manifest" in fields else merged
         command, sealed = secrets.seal_command(
-            decode_command(redact_command(with_manifests(merged) if "manifest" in fields else merged))
+            decode_command(redact_command(merged, placeholders) if placeholders else merged)
         )
     except ManifestTextError as error:
         command = error.refused

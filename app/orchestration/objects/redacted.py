@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 PREFIX = "redacted-"
-_PLACEHOLDER = re.compile(rf"{PREFIX}\d+")
+_PLACEHOLDER = re.compile(rf"{PREFIX}[0-9a-f]+")
 
 
 def is_placeholder(text: str) -> bool:

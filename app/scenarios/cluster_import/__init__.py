@@ -19,6 +19,7 @@ from app.orchestration.controllers.node_lifecycle import status_of
 from app.orchestration.manifests.restored import read_restored
 from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.namespace import INITIAL_NAMESPACES
+from app.orchestration.objects.redacted import is_placeholder
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
 from app.orchestration.protocol.commands import RestoreObjects
 from app.orchestration.store.objects import PODS_MAX
@@ -37,6 +38,7 @@ from app.scenarios.cluster_import.report import Gap
 from app.scenarios.cluster_import.volumes import CLAIM, VOLUME, restore_volumes
 from app.scenarios.cluster_import.workloads import POD_OWNERS, restore_workloads
 from app.scenarios.redaction.fields import Redactor
+from app.scenarios.redaction.placeholders import Numbered, keyed
 from app.vocabulary.base import Command
 from app.vocabulary.commands import KillNode
 from app.vocabulary.ids import MS, SECOND
@@ -112,22 +114,28 @@ class ImportedCluster(Struct, frozen=True):
         ]
 
 
-def redact(dump: Dump) -> tuple[str, ...]:
-    """Remove the credentials from a dump. Return a line for users about each group of fields that had values."""
-    redactor = Redactor()
-    dump.documents = [redactor.document(one) for one in dump.documents]
+def redact(dump: Dump, key: bytes = b"") -> tuple[str, ...]:
+    """Remove the credentials from a dump. Return a line for users about each group of fields that had values.
+
+    key: that of the user's later commands. Without one, placeholders are numbered.
+    """
+    redactor = Redactor(keyed(key) if key else Numbered())
+    dump.documents = [
+        one if is_placeholder(str(one["metadata"].get("uid"))) else redactor.document(one)
+        for one in dump.documents
+    ]
     return redactor.report()
 
 
-def read_for_run(dump: Dump) -> ImportedCluster:
+def read_for_run(dump: Dump, key: bytes = b"") -> ImportedCluster:
     """Like `read_cluster`, without the parts that only predictions read."""
-    return replace(read_cluster(dump), documents=(), terminating=())
+    return replace(read_cluster(dump, key), documents=(), terminating=())
 
 
-def read_cluster(dump: Dump) -> ImportedCluster:
-    """Convert a dump to a cluster without credentials. The dump is modified. Raises ScenarioError."""
+def read_cluster(dump: Dump, key: bytes = b"") -> ImportedCluster:
+    """Convert a dump to a cluster without credentials; see `redact`. The dump is modified. Raises ScenarioError."""
     _check_size(dump)
-    replaced = redact(dump)
+    replaced = redact(dump, key)
     inventory = Inventory()
     for document in dump.documents:
         inventory.add(document)

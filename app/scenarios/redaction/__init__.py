@@ -18,22 +18,18 @@ from app.orchestration.manifests.incoming import as_plain_list
 from app.orchestration.manifests.last_applied import LAST_APPLIED, encode_last_applied
 from app.scenarios.document import warn_once
 from app.scenarios.redaction.fields import Redactor, is_foreign
-
-__all__ = ["Redactor", "redact_command", "redact_objects"]
+from app.scenarios.redaction.placeholders import Placeholders
 
 Plain = dict[str, Any]
 
 
-def redact_command(command: Plain, redactor: Redactor | None = None) -> Plain:
-    """Return a new command without credentials, or the same object if it has none.
-
-    redactor: that of the run's earlier commands, so that equal values get equal placeholders.
-    """
-    redactor = redactor or Redactor()
+def redact_command(command: Plain, placeholders: Placeholders) -> Plain:
+    """Return a new command without credentials, or the same object if it has none."""
+    redactor = Redactor(placeholders)
     match command:
         case {"type": "together", "commands": [*parts]}:
             field, value = "commands", command["commands"]
-            redacted = [redact_command(one, redactor) for one in parts]
+            redacted = [redact_command(one, placeholders) for one in parts]
             changed: Any = value if redacted == parts else redacted
         case {"type": "submit-manifest", "manifest": str(value)}:
             field, changed = "manifest", _in_json(value, partial(_objects, redactor))
@@ -46,13 +42,13 @@ def redact_command(command: Plain, redactor: Redactor | None = None) -> Plain:
     return command if changed is value else {**command, field: changed}
 
 
-def redact_objects(objects: Any) -> Any:
+def redact_objects(objects: Any, placeholders: Placeholders) -> Any:
     """Return the objects of a scenario without credentials, and log a warning if they had any."""
     try:
         text = msgspec.json.encode(objects).decode()
     except TypeError, ValueError, RecursionError:
         return objects  # The scenario is rejected.
-    if (redacted := _in_json(text, partial(_objects, Redactor()))) is text:
+    if (redacted := _in_json(text, partial(_objects, Redactor(placeholders)))) is text:
         return objects
     warn_once(translate("import-redacted"))
     return msgspec.json.decode(redacted)
@@ -66,7 +62,7 @@ def _in_json(text: str, change: Callable[[Any], Any]) -> str:
         before = msgspec.json.decode(text)
         after = change(before)
         return text if after == before else msgspec.json.encode(after).decode()
-    except msgspec.DecodeError, RecursionError:
+    except msgspec.DecodeError, RecursionError, UnicodeEncodeError:
         return text
 
 

@@ -1,7 +1,7 @@
 """Replace the values of an object that may hold credentials with placeholders.
 
-A credential cannot be recognised by its looks, so every value of a free-form field is replaced. Placeholders are
-numbered in order of appearance: they show which values are equal, as controllers need, and nothing else.
+A credential cannot be recognised by its looks, so every value of a free-form field is replaced. Placeholders
+show which values are equal, as controllers need, and nothing else.
 What the simulation reads from a field is kept, so that the object behaves as the original does.
 """
 
@@ -13,7 +13,6 @@ from collections import Counter
 from collections.abc import Callable
 from contextlib import suppress
 from functools import lru_cache, partial
-from hashlib import sha256
 from typing import Any
 
 import msgspec
@@ -29,6 +28,7 @@ from app.orchestration.objects.redacted import PREFIX, is_placeholder
 from app.orchestration.objects.schema import known_fields
 from app.orchestration.patching.strategic import field_of
 from app.scenarios.redaction.command_lines import CommandLines
+from app.scenarios.redaction.placeholders import Placeholders
 
 Document = dict[str, Any]
 
@@ -100,11 +100,11 @@ def _with_value(document: Document, path: tuple[str, ...], value: Any) -> Docume
 
 
 class Redactor:
-    """Gives equal values the same placeholder. It keeps only their digests, and only in memory."""
+    """Redacts objects, and counts the values that it replaces."""
 
-    def __init__(self) -> None:
+    def __init__(self, placeholders: Placeholders) -> None:
+        self._placeholders = placeholders
         self._counts: Counter[str] = Counter()
-        self._numbers: dict[bytes, int] = {}
         self._lines = CommandLines(self.placeholder)
 
     def report(self) -> tuple[str, ...]:
@@ -116,8 +116,7 @@ class Redactor:
         """Return the placeholder for a text, and count it in a group of the report."""
         if group:
             self._counts[group] += 1
-        digest = sha256(text.encode(errors="replace")).digest()
-        return f"{PREFIX}{self._numbers.setdefault(digest, len(self._numbers) + 1)}"
+        return self._placeholders(text)
 
     def document(self, document: Document, table: str = "") -> Document:
         """Return a copy of an object without credentials. table: the kind of a patch, as the store names it."""

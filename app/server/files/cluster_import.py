@@ -61,11 +61,12 @@ class ClusterService:
 
         Progress is 0 while the dump is read, and then the share of the objects that are restored.
         """
-        settings = load_scenario(base)
+        settings, key = load_scenario(base), self._runs.placeholder_key()
         if len(text) <= THREAD_CHARS_MAX:
-            cluster = parse_in_thread(lambda: read_for_run(Dump(text)), len(text))
+            cluster = parse_in_thread(lambda: read_for_run(Dump(text), key), len(text))
         else:
-            cluster = msgspec.convert((yield from self._run_job("import_cluster", text)), ImportedCluster)
+            read = yield from self._run_job("import_cluster", text, key=key.hex())
+            cluster = msgspec.convert(read, ImportedCluster)
         scenario = cluster.scenario(settings)
         timed = cluster.commands(scenario)
         commands = [{"at_us": at_us, "command": plain_command(command)} for at_us, command in timed]

@@ -146,8 +146,10 @@ class LiveCluster(StoredCluster):
         return result if isinstance(result, Refused) else (result.seq, result.redacted)
 
     def dry_run(self, request: ApiRequest | SubmitManifest) -> Rehearsal | Refused:
+        request = self._runs.redact(request)
+
         def rehearse() -> Rehearsal | Refused:
-            safe, sealed = self.live.secrets.seal_command(self.live.redact(request), literal=True)
+            safe, sealed = self.live.secrets.seal_command(request, literal=True)
             results = safe if isinstance(safe, Refused) else self.live.run_state.world.dry_run(safe)
             return results if isinstance(results, Refused) else (results, {**self.secrets, **sealed.values})
 

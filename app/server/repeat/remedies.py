@@ -30,6 +30,7 @@ from app.experiments.workers.tasks import Task
 from app.history.ownership import creator
 from app.i18n import translate
 from app.i18n.language import current_locale
+from app.scenarios.redaction.placeholders import keyed
 from app.server.common.errors import RefusedError
 from app.server.common.offload import call_in_thread
 from app.server.common.permissions import writes
@@ -95,7 +96,8 @@ class Remedies:
     ) -> Plain:
         """Start testing the suggestions, and then the user's own changes."""
         question, student = Record(self._runs, run, until_us).question(episode, True), creator.get().student
-        tried = call_in_thread(lambda: [validated(question.plan, one) for one in changes])
+        placeholders = keyed(self._runs.placeholder_key())
+        tried = call_in_thread(lambda: [validated(question.plan, one, placeholders) for one in changes])
         call_in_thread(lambda: list(map(question.check, tried)))
         for change in tried:
             self._require_effect(question, change)

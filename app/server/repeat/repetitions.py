@@ -22,6 +22,7 @@ from app.runs.info import Origin
 from app.scenarios import load_shipped
 from app.scenarios.design import run_label, short_values
 from app.scenarios.library import shipped_profiles
+from app.scenarios.redaction.placeholders import keyed
 from app.server.common.offload import call_in_thread
 from app.server.common.permissions import writes
 from app.server.common.scenario_text import text_of
@@ -67,7 +68,8 @@ class Repetitions:
         """Return the runs without and with a change. The first is the original, unless its end or seed differs."""
         record = Record(self._runs, run, until_us)
         question = record.question(episode, settle)
-        change = call_in_thread(lambda: validated(question.plan, change))
+        placeholders = keyed(self._runs.placeholder_key())
+        change = call_in_thread(lambda: validated(question.plan, change, placeholders))
         call_in_thread(lambda: question.check(change))
         question = question if seed is None else replace(question, plan=with_seed(question.plan, seed))
         listed = self._jobs.complete(question.baseline(self.results.outcome))

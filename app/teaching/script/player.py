@@ -12,6 +12,7 @@ from app.i18n import fill, format_rejection
 from app.i18n.language import LANGUAGES, use_locale
 from app.i18n.validation import validation_message
 from app.scenarios.pasted import read_command
+from app.scenarios.redaction.placeholders import COMMANDS, Numbered
 from app.scenarios.yaml_text import ManifestTextError
 from app.teaching.script.conditions import Check, compile_conditions, first_mismatch
 from app.teaching.script.errors import ScriptError, located
@@ -63,6 +64,7 @@ class Player:
         self.index = 0
         self._steps, self._scene, self._announce = steps, scene, announce
         self.variables: dict[str, Any] = {}
+        self._placeholders = Numbered(COMMANDS)
 
     def play(self) -> Iterator[Effect]:
         """Yield the effects of all steps. Update the scene before requesting the next one. Raises ScriptError."""
@@ -141,7 +143,7 @@ class Player:
         try:
             if isinstance(fields.get("manifest"), dict | list):
                 fields = {**fields, "manifest": msgspec.json.encode(fields["manifest"]).decode()}
-            return decode_command(read_command(fields))
+            return decode_command(read_command(fields, self._placeholders))
         except ManifestTextError as error:
             raise self.rejection(error.refused) from None
         except (msgspec.ValidationError, ValueError) as error:

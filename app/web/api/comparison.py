@@ -121,13 +121,13 @@ def _scenario(body: NewComparison) -> Any:
 
 def _workload(body: NewComparison) -> Any:
     from app.scenarios.library import Workload, load_workload, validate_command
-    from app.scenarios.redaction import Redactor
+    from app.scenarios.redaction.placeholders import COMMANDS, Numbered
 
     if body.commands is None:
         return load_workload(body.workload or "mixed")
-    redactor = Redactor()
+    placeholders = Numbered(COMMANDS, str(body.commands))
     given = [
-        validate_command(item.model_dump(), f"commands.{number}", redactor)
+        validate_command(item.model_dump(), f"commands.{number}", placeholders)
         for number, item in enumerate(body.commands)
     ]
     return Workload("own", "", tuple(sorted(given, key=lambda item: int(item["at_us"]))))
