@@ -11,6 +11,7 @@ from msgspec.inspect import StrType
 
 from app.scenarios.fields import FREE_FORM, field_types, is_duration
 from app.scenarios.setting_values import duration_text, parse_text
+from app.scenarios.settings import without_credentials
 from app.scenarios.yaml_loader import ScenarioLoader
 from app.world.scenario import Scenario, to_plain
 
@@ -20,7 +21,7 @@ def short_yaml(name: str, settings: Mapping[str, object], scenario: Scenario) ->
     types = field_types(type(scenario))
     parsed = {
         key: value if isinstance(types.get(tuple(key.split("."))), StrType) else parse_text(key, value)
-        for key, value in settings.items()
+        for key, value in without_credentials(settings).items()
     }
     return _dump({"extends": name, **parsed})
 

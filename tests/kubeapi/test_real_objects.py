@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import base64
 import json
+import re
 import uuid
 from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -13,12 +15,32 @@ import pytest
 import yaml
 
 import synod
+from app.formats import zstd
+from app.history.models import Base
 from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.orchestration.patching import APPLY, STRATEGIC
+from app.scenarios import load_scenario, to_plain, with_settings
+from app.scenarios.cluster_import import redact
+from app.scenarios.cluster_import.dump import Dump
 from app.scenarios.document import warn_once
 from app.scenarios.library import read_workload
-from tests.kubeapi.conftest import APPS, CORE, Api, config_map, container, deployment, new_cluster, secret
+from app.scenarios.redaction.placeholders import sender_key
+from app.teaching.lessons.lesson import parse_lesson
+from app.teaching.lessons.recorder import record_lesson
+from tests.kubeapi.conftest import (
+    APPS,
+    CORE,
+    Api,
+    config_map,
+    container,
+    deployment,
+    new_cluster,
+    secret,
+    start,
+)
 from tests.patience import eventually
+from tests.scenarios.small_clusters import as_text, node
+from tests.support.valid_lesson import VALID_LESSON
 from tests.web.conftest import browser
 
 Document = dict[str, Any]
@@ -28,7 +50,10 @@ TOLD = "replaced by placeholders"
 
 def real(document: Document) -> Document:
     """Return an object as `kubectl get` prints it after `kubectl apply`."""
-    stored = {"uid": str(uuid.uuid5(uuid.NAMESPACE_DNS, str(document))), "resourceVersion": "88123"}
+    stored = {
+        "uid": str(uuid.uuid5(uuid.NAMESPACE_DNS, document["metadata"]["name"])),
+        "resourceVersion": "88123",
+    }
     annotations = {LAST_APPLIED: json.dumps(document), "note": MARK}
     return document | {"metadata": document["metadata"] | stored | {"annotations": annotations}}
 
@@ -102,11 +127,59 @@ def test_kubernetes_clients_lose_credentials_and_get_a_warning(api: Api) -> None
     assert not has_mark(stored(api))
 
 
+def changes(api: Api, old: str, new: str) -> list[str]:
+    """Apply `web` with the password that it has, and then with another."""
+    api.rest("POST", "pace", {"playing": True, "speed": 10})
+    return [did for password in (old, new) for did in api.submit(real(web(password=password)))]
+
+
 @pytest.mark.slow
-def test_object_changes_only_if_its_original_has_changed(api: Api) -> None:
-    assert api.submit(real(config_map("other", key="a")), real(web("again"))) == ["created"] * 2
-    assert api.submit(real(web("again"))) == ["unchanged"]
-    assert api.submit(real(web("again", "another"))) == ["configured"]
+def test_object_changes_only_with_its_original_also_in_a_branch_and_after_a_restart(tmp_path: Path) -> None:
+    app = start(tmp_path)
+    try:
+        api = new_cluster(app)
+        assert api.submit(real(web(password="a"))) == ["created"]
+        assert changes(api, "a", "b") == ["unchanged", "configured"]
+        branch = api.rest("POST", "branch", {"at_seq": api.rest("GET", "")["head_seq"]})["run"]
+        assert changes(api.of(branch), "b", "c") == ["unchanged", "configured"]
+    finally:
+        app.extensions["synod"].stop()
+    app = start(tmp_path)
+    try:
+        Api(app, api.run).rest("POST", "open", {})
+        assert changes(Api(app, "").of(api.run), "b", "d") == ["unchanged", "configured"]
+    finally:
+        app.extensions["synod"].stop()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("by_cli", [False, True])
+def test_imported_object_keeps_its_placeholders(api: Api, by_cli: bool) -> None:
+    dump = Dump(as_text([node("n1"), real(web(password="a"))]))
+    if by_cli:
+        redact(dump, sender_key(api.app.extensions["synod"].runs.secret))
+    imported = api.of(api.rest("POST", "/clusters", {"objects": dump.text()})["run"])
+    for password, generation in (("a", 1), ("b", 2)):
+        assert imported.submit(real(web(password=password))) == ["configured"]
+        assert imported.get(f"{APPS}/deployments/web")["metadata"]["generation"] == generation
+
+
+def test_files_and_programs_give_different_values_different_placeholders() -> None:
+    def applying(password: str) -> Document:
+        return {"type": "submit-manifest", "manifest": json.dumps([real(web(password=password))])}
+
+    first = with_settings(load_scenario("datacenter"), {"objects": [real(web(password="a"))]})
+    second = with_settings(first, {"objects": [real(web(password="b"))]})
+    [recorded] = read_workload(json.dumps({"at_us": 0, "command": applying("c")}), "a").commands
+    commands = read_workload(json.dumps([{"at_us": 0, "command": applying("d")}, recorded]), "b").commands
+    run = synod.Run("datacenter")
+    run.do("submit-manifest", manifest=applying("e")["manifest"])
+    repeated = run.repeat()
+    repeated.do("submit-manifest", manifest=applying("f")["manifest"])
+    taken = [one for one in repeated.entries_of("command-taken") if "PASSWORD" in str(one)]
+    for together in ((first, second, *commands), (first, *taken)):
+        found = [re.findall(r"PASSWORD\W+value\W+(redacted-\w+)", str(one))[0] for one in together]
+        assert len(set(found)) == len(found) > 2
 
 
 @pytest.mark.slow
@@ -145,6 +218,63 @@ def test_scenario_loses_its_credentials(api: Api, body: Document) -> None:
     assert not has_mark(stored(api.of(created["run"])))
 
 
+SETTINGS = {"objects": json.dumps(OBJECTS[:2])}
+APPLYING = {"type": "submit-manifest", "manifest": json.dumps(OBJECTS[:2])}
+TALK = {"title": "Mine", "steps": [{"at_us": 0, "caption": "", "actions": [APPLYING]}]}
+OTHER = {"objects": [OBJECTS[:1], [real(config_map("settings", key=f"{MARK}!"))]]}
+REQUESTS: dict[str, Document] = {
+    "talks": {"talk": TALK},
+    "talk": {"talk": TALK, "revision": 0},
+    "repeat": {"settings": SETTINGS, "settle": False},
+    "remedies": {"changes": [{"settings": SETTINGS}], "seeds": 7},
+    "/designs": {"scenario": "datacenter", "settings": SETTINGS},
+    "/measurements": {"question": "failover", "settings": SETTINGS, "seeds": 1},
+    "/measurements?varied": {"question": "failover", "vary": OTHER, "seeds": 1},
+    "/comparisons": {
+        "scenario_yaml": json.dumps({"extends": "datacenter", "objects": OBJECTS[:1]}),
+        "commands": [{"at_us": 0, "command": APPLYING}],
+        "profiles": ["default", "binpack"],
+        "until_s": 1,
+    },
+}
+
+
+def database(api: Api) -> str:
+    """Return every row of the server's database, with its compressed parts unpacked."""
+
+    def text(value: object) -> str:
+        with suppress(Exception):
+            value = zstd.decompress(value)
+        return str(value)
+
+    with api.app.extensions["synod"].runs.database.relaxed.connect() as connection:
+        tables = [connection.execute(table.select()) for table in Base.metadata.sorted_tables]
+        return " ".join(text(value) for rows in tables for row in rows for value in row)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", REQUESTS)
+def test_no_request_returns_or_stores_credentials(api: Api, path: str) -> None:
+    own = new_cluster(api.app)
+    own.submit(web(password="mine"))
+    own.rest("POST", "pace", {"playing": False})
+    edit = {str(own.rest("GET", "repeat")["actions"][-1]["number"]): {"manifest": FORMS["object"]}}
+    body = REQUESTS[path] | ({"edit": edit} if path == "repeat" else {})
+    response = own.rest("PUT" if path == "talk" else "POST", path.partition("?")[0], body)
+    if path == "repeat":
+        response = own.rest("GET", f"comparison/{response['runs'][1]}")
+    assert "redacted-" in str(response) or path == "/comparisons"
+    assert not has_mark(f"{response} {database(api)}")
+    if path == "remedies":
+        own.rest("DELETE", f"remedies/{response['id']}")
+
+
+def from_lesson(folder: Path) -> object:
+    step = {"say": "It is applied.", "do": APPLYING}
+    lesson = yaml.safe_load(VALID_LESSON) | {"scenario": "datacenter", "steps": [step]}
+    return record_lesson(parse_lesson(yaml.safe_dump(lesson), "one.yaml"))
+
+
 def from_program(folder: Path) -> object:
     run = synod.Run("datacenter")
     run.do("submit-manifest", manifest=FORMS["List"])
@@ -152,8 +282,6 @@ def from_program(folder: Path) -> object:
 
 
 def from_scenario_file(folder: Path) -> object:
-    from app.scenarios import load_scenario, to_plain
-
     (folder / "a.json").write_text(
         json.dumps(to_plain(load_scenario("datacenter")) | {"objects": OBJECTS[:2]})
     )
@@ -167,7 +295,7 @@ def from_command_file(folder: Path) -> object:
     return commands
 
 
-@pytest.mark.parametrize("read", [from_program, from_scenario_file, from_command_file])
+@pytest.mark.parametrize("read", [from_lesson, from_program, from_scenario_file, from_command_file])
 def test_files_and_programs_lose_credentials_with_a_warning(
     read: Callable[[Path], object], tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -18,7 +18,9 @@ from app.experiments.measure.usage import essentials
 from app.i18n import translate
 from app.protocols import PROTOCOLS
 from app.scenarios import ScenarioError, SettingError, stored_scenario, with_settings
+from app.scenarios.redaction.placeholders import Numbered
 from app.scenarios.setting_values import ConflictError, as_text, parse_count, parse_text, shorten
+from app.scenarios.settings import without_credentials
 from app.world.scenario import CpuSetting, Scenario, to_plain
 
 __all__ = [
@@ -55,8 +57,7 @@ def make_plan(
     if question not in QUESTIONS:
         fields = {"field": "question", "value": repr(shorten(question)), "choices": ", ".join(QUESTIONS)}
         raise MeasureError("question", translate("error-choice", **fields))
-    fixed = {key: as_text(value) for key, value in _by_name("settings", settings).items()}
-    varied = {key: _values(key, values, fixed) for key, values in _by_name("vary", vary).items()}
+    fixed, varied = _as_texts(scenario, _by_name("settings", settings), _by_name("vary", vary))
     if len(varied) > VARIED_MAX:
         raise MeasureError("vary", translate("measure-error-varied", limit=VARIED_MAX, count=len(varied)))
     rows = prod(map(len, varied.values()))
@@ -137,6 +138,21 @@ def _by_name(argument: str, given: object) -> Mapping[str, object]:
     if not isinstance(given, Mapping) or not all(isinstance(name, str) for name in given):
         raise MeasureError(argument, translate("measure-error-mapping", argument=argument))
     return given
+
+
+def _as_texts(
+    scenario: Scenario, settings: Mapping[str, object], vary: Mapping[str, object]
+) -> tuple[dict[str, str], dict[str, tuple[str, ...]]]:
+    """Return the fixed and the varied settings as they are stored, without the credentials of a real cluster."""
+    placeholders = Numbered(earlier=f"{scenario.objects} {settings} {vary}")
+
+    def text(name: str, value: object) -> str:
+        return as_text(without_credentials({name: value}, placeholders)[name])
+
+    fixed = {name: text(name, value) for name, value in settings.items()}
+    return fixed, {
+        name: tuple(text(name, one) for one in _values(name, values, fixed)) for name, values in vary.items()
+    }
 
 
 def _values(name: str, values: object, fixed: Mapping[str, str]) -> tuple[str, ...]:

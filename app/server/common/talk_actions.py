@@ -11,7 +11,24 @@ from app.formats.talk import Talk, parse_talk
 from app.i18n import translate, with_full_stop
 from app.i18n.validation import validation_message
 from app.orchestration.api.secrets import may_hold_secret
+from app.scenarios.redaction import redact_command
+from app.scenarios.redaction.placeholders import Placeholders
 from app.world.registry import decode_command
+
+
+def with_redacted_actions(plain: Any, placeholders: Placeholders) -> Any:
+    """Remove the credentials of a real cluster from a talk that has not been validated yet."""
+    match plain:
+        case {"steps": [*steps]}:
+            return plain | {"steps": [_redacted_step(step, placeholders) for step in steps]}
+    return plain
+
+
+def _redacted_step(step: Any, placeholders: Placeholders) -> Any:
+    match step:
+        case {"actions": [*actions]}:
+            return step | {"actions": [redact_command(action, placeholders) for action in actions]}
+    return step
 
 
 def parse_talk_with_actions(

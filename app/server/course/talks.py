@@ -25,11 +25,12 @@ from app.runs.capacity import is_recording
 from app.runs.info import Origin, field_of, is_talk
 from app.runs.registry import new_run_id
 from app.runs.report import ReplayPlan
+from app.scenarios.redaction.placeholders import keyed
 from app.server.common.errors import RefusedError, RunNotReadyError
 from app.server.common.offload import call_in_thread
 from app.server.common.permissions import writes
 from app.server.common.scripts import Script, as_replay, script_command_id, stored_outcomes
-from app.server.common.talk_actions import parse_talk_with_actions
+from app.server.common.talk_actions import parse_talk_with_actions, with_redacted_actions
 from app.server.common.talk_past import CONTEXT_US, SlideCharts, continuation
 from app.server.control import RunControl
 from app.server.jobs.job import TALK_UPKEEP, ServerStoppingError, report_to_job
@@ -66,7 +67,7 @@ class TalkService:
     def create(self, source: str, plain: Any) -> StoredTalk:
         """Make a new talk from a run."""
         stored = self._runs.flush_run(source)
-        talk = self._parse(plain, source)
+        talk = self._parse(with_redacted_actions(plain, keyed(self._runs.placeholder_key())), source)
         if is_talk(stored.origin) and talk.first_us >= (start_us := self.start_us(source)):
             talk = replace(talk, past=TalkPast(start_us))
         return self._jobs.complete(self._record(stored, talk, 1, is_alias=False))
@@ -74,6 +75,7 @@ class TalkService:
     @writes
     def save(self, run: str, plain: Any, revision: int, source: str = "") -> StoredTalk:
         """Replace or, with None, delete the talk that a run's ID leads to. source: where later events come from."""
+        plain = with_redacted_actions(plain, keyed(self._runs.placeholder_key()))
         return self._jobs.complete(
             self._in_turn(self.store.holder(run) or run, self._save(run, plain, revision, source))
         )
