@@ -5,15 +5,35 @@ const LIBRARIES = ['@mdit/plugin-tex', 'markdown-it', 'markdown-it-cjk-friendly'
 const METER = `${import.meta.dirname.replaceAll('\\', '/')}/src/talks/meter.ts`;
 export const METERED = new RegExp(`/node_modules/(${LIBRARIES.join('|')})/(?!node_modules).*\\.m?js(\\?|$)`);
 
-/** Return a module that calls `spend` in each iteration of a loop, and in each function that has statements. */
-function metered(code: string): string {
+const CONSTANT_TIME = /^(at|call|charAt|charCodeAt|codePointAt|endsWith|pop|push|startsWith|substring)$/;
+/** The built-in methods whose work may grow with their operands. */
+const LINEAR_TIME = [Array, Function, RegExp, String]
+  .flatMap(({ prototype }) => Object.getOwnPropertyNames(prototype))
+  .filter((name) => !CONSTANT_TIME.test(name));
+
+/**
+ * Return a module that calls `spend` in each iteration of a loop, and in each function that has statements.
+ * It calls `weigh` for whatever it spreads, and for the operands of built-in methods.
+ */
+export function metered(code: string): string {
   const insertions: [at: number, text: string][] = [];
   const inLoop = ({ body }: { body: ESTree.Statement }): void =>
     void insertions.push([body.start, '{$spend();'], [body.end, '}']);
   const inFunction = ({ body }: ESTree.Function | ESTree.ArrowFunctionExpression): void => {
     if (body?.type === 'BlockStatement') insertions.push([body.start + 1, '$spend();']);
   };
+  const weigh = ({ start, end }: ESTree.Span): void => void insertions.push([start, ' $weigh('], [end, ')']);
+  const inCall = ({ callee, arguments: operands }: ESTree.CallExpression): void => {
+    if (callee.type !== 'MemberExpression' || callee.computed || !LINEAR_TIME.includes(callee.property.name))
+      return;
+    // A call around part of an optional chain would keep the rest from being skipped.
+    const isInChain = code.slice(callee.start, callee.object.end).includes('?.');
+    if (callee.object.type !== 'Super' && !isInChain) weigh(callee.object);
+    operands.filter(({ type }) => type !== 'SpreadElement').forEach(weigh);
+  };
   new Visitor({
+    CallExpression: inCall,
+    SpreadElement: ({ argument }) => weigh(argument),
     ForStatement: inLoop,
     ForInStatement: inLoop,
     ForOfStatement: inLoop,
@@ -25,7 +45,7 @@ function metered(code: string): string {
   }).visit(parseSync('library.mjs', code).program);
   insertions.sort(([one], [other]) => one - other);
   const pieces = insertions.map(([at, text], index) => text + code.slice(at, insertions[index + 1]?.[0]));
-  return `import { spend as $spend } from '${METER}';${code.slice(0, insertions[0]?.[0])}${pieces.join('')}`;
+  return `import { spend as $spend, weigh as $weigh } from '${METER}';${code.slice(0, insertions[0]?.[0])}${pieces.join('')}`;
 }
 
 /** Makes the libraries count their steps, so that `src/talks/meter.ts` can stop them. */

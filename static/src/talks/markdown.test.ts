@@ -69,6 +69,7 @@ it.each([
   ['many formulas', '$a$ '.repeat(500), 'math', 500],
   ['many lines', 'a\n'.repeat(200), 'br', 199],
   ['a continued fraction', `$${'1+\\frac1{'.repeat(12)}x${'}'.repeat(12)}$`, 'mfrac', 12],
+  ['a long reaction', `$\\ce{${'2H2 + O2 -> 2H2O + '.repeat(20)}H}$`, 'math', 1],
   ['a long list', '- a\n'.repeat(500), 'li', 500],
 ])('renders %s', (_name, source, selector, count) => {
   expect(rendered(source).querySelectorAll(selector)).toHaveLength(count);
@@ -82,6 +83,14 @@ it.each([
   ['a count from a macro', '$$\\def\\n{Infinity}\\begin{alignat}{\\n}a\\end{alignat}$$'],
   ['a macro that doubles', '$\\def\\a#1{\\a{#1#1}}\\a x$'],
   ['nested macros', `$\\def\\a#1{#1#1#1#1}${'\\a{'.repeat(20)}x${'}'.repeat(20)}$`],
+  [
+    'copies of arguments',
+    `$\\def\\b#1{${'#1'.repeat(300)}}\\def\\a#1{\\b{${'#1'.repeat(150)}}}\\a{${'x'.repeat(200)}}$`,
+  ],
+  [
+    'such copies without a definition',
+    `$\\set{\\set{${'##1'.repeat(300)}}{${'#1'.repeat(150)}}}{${'x'.repeat(200)}}$`,
+  ],
   ['nested groups', `$${'{'.repeat(400)}x${' y}'.repeat(400)}$`],
   ['nested quotations', `${'>'.repeat(90)} a`],
 ])('shows %s as its source', (_name, source) => {

@@ -17,7 +17,7 @@ const LINK = /^(https?:\/\/|mailto:)/i;
 /** A formula cannot ask for a box larger than this, in em and in points. */
 const FORMULA_SIZE_MAX: [number, number] = [20, 400];
 /** What a text may cost for each of its characters. A dense table or matrix needs less than half of this. */
-const [STEPS_PER_CHAR, HTML_PER_CHAR] = [250, 140];
+const [STEPS_PER_CHAR, HTML_PER_CHAR] = [400, 140];
 /** A text counts as this much longer, for the cost that even the shortest has. */
 const SPARE_CHARS = 20;
 
