@@ -75,7 +75,9 @@ class Settings(BaseSettings):
         description="TCP port to listen on; 0 picks a free one. If unset and taken, the next free port is used",
     )
     database_url: str = Field("", description="sqlite:///PATH or postgresql://USER:PASSWORD@HOST/NAME")
-    key_file: str = Field("", description="key file for signing snapshots; created if missing")
+    key_file: str = Field(
+        "", description="key file for signing snapshots and for placeholders; created if missing"
+    )
     runs_max: int = Field(100, ge=1, le=1000, description="maximum number of runs in memory")
     unload_after_s: float = Field(300.0, gt=0, description="seconds before an unused, paused run is unloaded")
     retain_bytes: int = Field(
