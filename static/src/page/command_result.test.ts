@@ -36,7 +36,8 @@ it.each([
 
 it('keeps a warning about a command while other toasts come and go', () => {
   const app = new AppState();
-  app.toasts.accepted(app, { type: 'api-request' }, { ok: true, seq: 1, at_us: 0, warnings: ['Replaced.'] }, {});
+  const command = { type: 'cordon-node', node: 'c1' };
+  app.toasts.accepted(app, command, { ok: true, seq: 1, at_us: 0, warnings: ['Replaced.'] }, {});
   for (const text of ['a', 'b', 'c']) app.toasts.info(text);
   vi.advanceTimersByTime(60_000);
   expect(app.toasts.list).toMatchObject([{ text: 'Replaced.' }]);
