@@ -1,14 +1,9 @@
-"""Authorise HTTP requests. Every view declares the permission it requires with one of the decorators here.
-
-In a class, `student_access.py` authorises the students, and further restricts the watch token.
-"""
+"""Authorise HTTP requests by what their views declare with `route_access.Access`."""
 
 from __future__ import annotations
 
 import hmac
 from collections.abc import Callable
-from enum import Enum
-from typing import Any, TypeVar
 
 from flask import Flask, Response, current_app, g, has_request_context, request
 from werkzeug import Request
@@ -23,9 +18,7 @@ from app.server.common.errors import RefusedError
 from app.server.common.permissions import read_only
 from app.server.streaming.validation import COOKIE
 from app.web.errors import error_response
-from app.web.student_access import authorize_student
-
-View = TypeVar("View", bound=Callable[..., Any])
+from app.web.route_access import Access, Grant, InPoll, Permission, requested_access
 
 UNCHECKED_PATHS = ("/static/", "/api/docs", "/k8s/")
 """Assets and API documentation are public. The Kubernetes endpoint authorises its own requests."""
@@ -33,29 +26,6 @@ VISITOR_TOKEN = "synod.visitor_token"
 """The WSGI environ key of the token for which a server without tokens has admitted a request that is not direct."""
 MONITORING_PATH = "/metrics"
 """It has no run's content, so a monitoring system can read it with the watch token also in a class."""
-
-
-class Permission(Enum):
-    """The least privilege that a view requires."""
-
-    PUBLIC = "public"
-    READ_RUN = "read-run"  # The embed token of the run in the `<run>` path parameter is enough.
-    WATCH = "watch"
-    DRIVE = "drive"
-
-
-def _requires(permission: Permission) -> Callable[[View], View]:
-    def declare(view: View) -> View:
-        vars(view)["permission"] = permission
-        return view
-
-    return declare
-
-
-public = _requires(Permission.PUBLIC)
-run_readers = _requires(Permission.READ_RUN)
-watchers = _requires(Permission.WATCH)
-driver_only = _requires(Permission.DRIVE)
 
 
 def request_token() -> str | None:
@@ -158,9 +128,9 @@ def _end_request(_error: BaseException | None) -> None:
 def _check_access() -> Response | None:
     if request.path.startswith(UNCHECKED_PATHS):
         return None
-    required, granted = _required_permission(), role()
+    access, granted = requested_access(), role()
+    required = access.permission
     read_only.set(granted != "drive")
-    parameters = request.view_args or {}
     if required is Permission.PUBLIC or granted == "drive":
         return None
     if granted == "watch" and required is Permission.DRIVE:
@@ -171,27 +141,43 @@ def _check_access() -> Response | None:
     if caller:
         # Without a rule, Flask answers 404 or 405.
         if request.url_rule is not None:
-            rule = request.url_rule.rule
-            g.last_seq = authorize_student(_classroom(), caller, request.method, rule, parameters)
+            g.last_seq = _authorize_student(caller, access)
         return None
     scope = _classroom().embed_scope(request_token())
     if not scope and _classroom().enabled:
         return error_response(401, "token-unknown", translate_code("refused", "class-link"))
     if not scope:
         return _reject(401, "token-unknown")
-    if required is Permission.READ_RUN and parameters.get("run") == scope:
+    if required is Permission.READ_RUN and (request.view_args or {}).get("run") == scope:
         return None
     return _reject(403, "token-scope")
 
 
-def _required_permission() -> Permission:
-    """Return the permission that the matched view declares. An undeclared view requires the drive role."""
-    view = current_app.view_functions.get(request.endpoint or "")
-    declared = getattr(view, "permission", Permission.DRIVE)
-    # No view runs for these: Flask answers 404 or 405, or lists the allowed methods.
-    if view is None or (request.method == "OPTIONS" and declared is not Permission.PUBLIC):
-        return Permission.WATCH
-    return declared
+def _authorize_student(caller: str, access: Access) -> int | None:
+    """Check the request of a student or of `WATCHER`, and set the context in which it runs. Raises RefusedError.
+
+    Returns the last entry that the response may reveal, or None for no limit.
+    """
+    classroom, parameters = _classroom(), request.view_args or {}
+    if access.grant is None:
+        raise RefusedError("lecturer-only", 403)
+    if access.grant is Grant.PAGE:
+        return None
+    if access.grant is Grant.OWN:
+        classroom.require_owner(caller, parameters["run"])
+    runs = [parameters[name] for name in ("run", "other") if name in parameters]
+    if "other" in parameters:
+        runs = classroom.require_expired_sides(caller, runs)
+    roles = [classroom.role_on(caller, run) for run in runs]
+    read_only.set(access.grant is Grant.READ or caller == WATCHER)
+    if access.grant is not Grant.SHARED:
+        creator.set(Creator(caller, copies_secrets="watch" not in roles))
+    last_seq = None
+    for withheld in filter(None, (classroom.withheld_from(caller, run) for run in runs)):
+        if access.poll < (InPoll.ANY if withheld.question else InPoll.LIVE):
+            raise RefusedError("poll-open", 403)
+        last_seq = withheld.question.seq if withheld.question else None
+    return last_seq
 
 
 def _reject(status: int, code: str) -> Response:

@@ -10,8 +10,9 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metri
 from prometheus_client.registry import Collector
 
 from app.server.service import Synod
-from app.web.access import public, role, watchers
+from app.web.access import role
 from app.web.errors import error_response
+from app.web.route_access import Access, Permission
 
 
 class SynodCollector(Collector):
@@ -55,7 +56,7 @@ def health(synod: Synod) -> Blueprint:
     registry.register(SynodCollector(synod))
 
     @blueprint.get("/healthz")
-    @public
+    @Access(Permission.PUBLIC)
     def healthz() -> Response:
         if request.user_agent.string.startswith("kubectl/"):
             # Before 1.37, kubectl sends this to the server root instead of the cluster URL, and expects the
@@ -64,7 +65,7 @@ def health(synod: Synod) -> Blueprint:
         return jsonify(status="ok")
 
     @blueprint.get("/readyz")
-    @public
+    @Access(Permission.PUBLIC)
     def readyz() -> Response:
         if not synod.ready:
             return error_response(503, "not-ready", "Synod is starting or stopping.")
@@ -81,7 +82,7 @@ def health(synod: Synod) -> Blueprint:
         return jsonify(status="ready", runs=len(live), rebuilding=sum(run.rebuilding for run in live))
 
     @blueprint.get("/metrics")
-    @watchers
+    @Access(Permission.WATCH)
     def metrics() -> Response:
         response = make_response(generate_latest(registry))
         response.content_type = CONTENT_TYPE_LATEST

@@ -7,9 +7,9 @@ from werkzeug.wrappers import Response as BaseResponse
 
 from app.environment import manual
 from app.i18n import translate
-from app.web.access import public
 from app.web.errors import error_response
 from app.web.proxies import public_root, redirect_within
+from app.web.route_access import Access, Permission
 
 
 def manual_pages() -> Blueprint:
@@ -17,13 +17,13 @@ def manual_pages() -> Blueprint:
     blueprint = Blueprint("manual", __name__)
 
     @blueprint.get("/manual")
-    @public
+    @Access(Permission.PUBLIC)
     def manual_start() -> BaseResponse:
         return redirect_within(manual.PATH)
 
     @blueprint.get("/manual/")
     @blueprint.get("/manual/<path:file>")
-    @public
+    @Access(Permission.PUBLIC)
     def manual_file(file: str = "") -> Response:
         if not manual.is_built():
             message = translate("error-manual-unbuilt")

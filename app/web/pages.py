@@ -25,11 +25,12 @@ from werkzeug.wrappers import Response as BaseResponse
 
 from app.i18n import old_browser
 from app.server.classes.links import JOIN_PATH
-from app.web.access import cookie_student, public, role, run_readers, set_token_cookie, student, watchers
+from app.web.access import cookie_student, role, set_token_cookie, student
 from app.web.errors import error_response
 from app.web.guard import own_hosts
 from app.web.legacy import redirect_to_recording
 from app.web.proxies import redirect_within, relative_root
+from app.web.route_access import Access, Grant, Permission
 
 ENTRY, PHONE = "src/main.ts", "src/phone.ts"
 DASHBOARD_PATHS = (
@@ -123,7 +124,7 @@ def pages(app: Flask) -> Blueprint:
     built = Path(str(app.static_folder))
     dashboard, phone = Assets(built, ENTRY), Assets(built, PHONE)
 
-    @watchers
+    @Access(Permission.WATCH, Grant.PAGE)
     def page(run: str = "", other: str = "") -> BaseResponse:
         token = request.args.get("token")
         return dashboard.render() if token is None else _store_token(token)
@@ -132,21 +133,21 @@ def pages(app: Flask) -> Blueprint:
         blueprint.get(path)(page)
 
     @blueprint.get(f"{EMBEDDED}<run>")
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ)
     def embed(run: str) -> BaseResponse:
         """Serve the embedded view. It takes the token from its URL and leaves the cookie untouched."""
         return redirect_to_recording(run) or dashboard.render()
 
     @blueprint.get("/join")
     @blueprint.get("/join/<code>")
-    @public
+    @Access(Permission.PUBLIC)
     def join(code: str = "") -> BaseResponse:
         """Serve the audience page. The join code is its only credential. A student has already joined."""
         return redirect_within(JOIN_PATH) if student() else phone.render()
 
     @blueprint.get(JOIN_PATH)
     @blueprint.get(f"{JOIN_PATH}/<code>")
-    @public
+    @Access(Permission.PUBLIC)
     def class_start(code: str = "") -> BaseResponse:
         """Serve a student's start page. Only its form adds a student, so a link preview does not."""
         response = dashboard.render()
@@ -158,7 +159,7 @@ def pages(app: Flask) -> Blueprint:
     return blueprint
 
 
-@public
+@Access(Permission.PUBLIC)
 def favicon() -> BaseResponse:
     """Redirect to the icon, if the front end has been built."""
     if not (Path(str(current_app.static_folder)) / "favicon.svg").exists():

@@ -10,7 +10,7 @@ from flask import Flask
 from socketio.exceptions import ConnectionRefusedError as ConnectionRefused
 from werkzeug.routing import Rule
 
-from app.web.access import Permission
+from app.web.route_access import Access, Permission
 from tests.web.conftest import browser
 
 API = "/api/v1"
@@ -95,6 +95,16 @@ def routes(app: Flask) -> Iterator[tuple[Rule, str]]:
     for rule in app.url_map.iter_rules():
         if not rule.rule.startswith("/k8s/"):
             yield from ((rule, method) for method in sorted(rule.methods or ()))
+
+
+def declared_access(app: Flask) -> dict[tuple[str, str], Access]:
+    """Return what the views declare, by method and URL rule."""
+    views = {(method, rule.rule): app.view_functions[rule.endpoint] for rule, method in routes(app)}
+    return {
+        route: view.access
+        for route, view in views.items()
+        if hasattr(view, "access") and route[0] not in ("HEAD", "OPTIONS")
+    }
 
 
 def expected_permission(rule: Rule, method: str) -> Permission:

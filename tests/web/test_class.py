@@ -10,11 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from app.web.access import Permission
-from app.web.student_access import GRANTS, Grant
+from app.web.route_access import Grant, Permission
 from tests.patience import eventually
 from tests.support.class_members import Class, Member, error
-from tests.support.permissions import API, EVENTS, WATCH, expected_permission, routes
+from tests.support.permissions import API, EVENTS, WATCH, declared_access, expected_permission, routes
 from tests.support.saved_secrets import ENCODED, SUBMIT
 from tests.web.conftest import Browser, browser
 
@@ -127,9 +126,9 @@ def test_every_route_is_either_granted_or_known_to_be_denied(room: Class) -> Non
         for rule, method in routes(room.app)
         if method not in ("HEAD", "OPTIONS") and expected_permission(rule, method) is not Permission.PUBLIC
     }
-    granted = {f"{method} {rule}" for method, rule in GRANTS}
+    granted = {f"{method} {rule}" for (method, rule), it in declared_access(room.app).items() if it.grant}
     assert granted <= protected
-    assert protected - granted == LECTURER_ONLY, "see app/web/student_access.py"
+    assert protected - granted == LECTURER_ONLY
 
 
 @pytest.mark.slow
@@ -139,8 +138,9 @@ def test_every_route_with_a_student_token(room: Class, whose: str) -> None:
     student = room.join()
     own = student.sandbox()
     run = {"own": own, "lecturer": room.run, "classmate": room.join().sandbox()}[whose]
+    grants = {route: access.grant for route, access in declared_access(room.app).items()}
     for rule, method in routes(room.app):
-        grant = GRANTS.get(("GET" if method == "HEAD" else method, rule.rule))
+        grant = grants.get(("GET" if method == "HEAD" else method, rule.rule))
         built = rule.build(dict.fromkeys(rule.arguments, "1") | {"run": run, "other": own}, False)
         assert built is not None
         allowed = grant is not None or expected_permission(rule, method) is Permission.PUBLIC

@@ -9,10 +9,10 @@ from typing import NamedTuple
 import pytest
 
 from app.web.api.exports import FILES
-from app.web.student_access import GRANTS, Grant
+from app.web.route_access import Grant
 from tests.patience import eventually
 from tests.support.class_members import Class, Member
-from tests.support.permissions import API, WATCH
+from tests.support.permissions import API, WATCH, declared_access
 from tests.support.talk_server import talk_at
 from tests.web.conftest import browser
 
@@ -172,8 +172,9 @@ def mentions(member: Member, run: str) -> bool:
     )
 
 
-def test_table_has_every_route_that_copies_a_run() -> None:
-    routes = {rule.removeprefix(f"{API}/runs/<run>/") for (_, rule), it in GRANTS.items() if it is Grant.COPY}
+def test_table_has_every_route_that_copies_a_run(room: Class) -> None:
+    rules = [rule for (_, rule), access in declared_access(room.app).items() if access.grant is Grant.COPY]
+    routes = {rule.removeprefix(f"{API}/runs/<run>/") for rule in rules}
     assert routes == {copy.route for copy in COPIES.values()} - {""}
     assert "/exports/run.sqlite" in READS
 

@@ -12,12 +12,12 @@ from typing import Any
 import msgspec
 import pytest
 
-from app.web.student_access import API, GRANTS, LESSON_POLL_ROUTES, LIVE_POLL_ROUTES, Grant
+from app.web.route_access import Grant
 from tests.patience import eventually
 from tests.streaming.line import RecordingTransport
 from tests.support.class_members import Class, Member, error
 from tests.support.class_polls import LESSON, attend, call, console, host, questions, rows
-from tests.support.permissions import Socket
+from tests.support.permissions import API, Socket, declared_access
 from tests.support.seeds import wide
 
 pytestmark = pytest.mark.slow
@@ -157,15 +157,26 @@ def test_tally_results_and_csv_hold_each_students_one_answer(room: Class, seed: 
         lecture.check()
 
 
-def assert_only_allowed(student: Member, run: str, allowed: set[tuple[str, str]]) -> None:
-    """Check that every other route that reads or copies a run is refused."""
-    for (method, rule), grant in GRANTS.items():
-        if "<run>" in rule and grant in (Grant.READ, Grant.COPY) and (method, rule) not in allowed:
+DURING_LESSON_POLL = {"", "entries", "keyframe", "landmarks", "verdicts", "challenge", "exercise", "talk"}
+DURING_LIVE_POLL = DURING_LESSON_POLL | {
+    "balance", "commands/<seq>", "documents", "kubeconfig", "leaders", "manifests/<seq>", "messages/<message>",
+    "operations", "private", "senders", "series", "series.csv", "slide-chart", "summary",
+}  # fmt: skip
+
+
+def assert_only_allowed(room: Class, student: Member, run: str, allowed: set[str]) -> None:
+    """Check which of the routes that read or copy a run are refused."""
+    for (method, rule), access in declared_access(room.app).items():
+        if "<run>" in rule and access.grant in (Grant.READ, Grant.COPY):
             parts = [run if part in ("<run>", "<other>") else part for part in rule.split("/")]
             path = "/".join("1" if part.startswith("<") else part for part in parts)
             response = student.client.open(path, method=method, json={})
-            assert response.status_code == 403, rule
-            assert not rule.startswith(API) or error(response) == (403, "poll-open")
+            if not rule.startswith(API):
+                assert response.status_code == 403, rule
+            elif rule.partition("<run>")[2].removeprefix("/") in allowed:
+                assert response.status_code != 403, rule
+            else:
+                assert error(response) == (403, "poll-open"), rule
 
 
 @pytest.mark.parametrize("reader", ["student", "watcher"])
@@ -192,7 +203,7 @@ def test_lesson_ends_at_its_question_while_the_poll_is_open(room: Class, reader:
     assert error(member.get(f"/runs/{run}/file")) == (403, "poll-open")
     assert room.lecturer.get(f"/lessons/{LESSON}").json == whole
     if reader == "student":
-        assert_only_allowed(member, run, LESSON_POLL_ROUTES)
+        assert_only_allowed(room, member, run, DURING_LESSON_POLL)
     lecture.close()
     assert member.get(f"/lessons/{LESSON}").json == whole
     assert min(last_seqs()) > seq
@@ -218,7 +229,7 @@ def test_stream_of_a_lesson_ends_at_its_question_while_the_poll_is_open(room: Cl
 def test_run_cannot_be_copied_while_a_poll_about_it_is_open(room: Class) -> None:
     ana, lecturer = room.join(), host(room)
     poll = call(lecturer, "ask", question="decided")["desk"]["asked"]["id"]
-    assert_only_allowed(ana, room.run, LIVE_POLL_ROUTES)
+    assert_only_allowed(room, ana, room.run, DURING_LIVE_POLL)
     assert error(ana.post(f"/runs/{room.run}/pace", playing=True)) == (403, "poll-open")
     assert ana.branch(ana.sandbox())
     call(lecturer, "close", poll=poll)

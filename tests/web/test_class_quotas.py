@@ -11,11 +11,9 @@ import pytest
 from app.runs.capacity import STUDENT_LIVE_MAX
 from app.server.jobs.job import IMPORT
 from app.server.jobs.service import JOBS_MAX
-from app.web.student_access import GRANTS, Grant
-from app.web.student_quotas import JOBS, QUERIES
 from tests.patience import eventually
 from tests.support.class_members import Class, Member, error
-from tests.support.permissions import API
+from tests.support.permissions import API, declared_access
 
 DAY_US = 86_400_000_000
 RUNS_MAX = 5
@@ -52,16 +50,13 @@ def begin_long_imports(room: Class, student: Member) -> list[str]:
     return runs
 
 
-def test_every_request_that_starts_work_has_a_quota() -> None:
-    granted = {
+def test_every_request_that_starts_work_has_a_quota(room: Class) -> None:
+    without_quota = {
         f"{method} {rule.removeprefix(API)}"
-        for (method, rule), grant in GRANTS.items()
-        if grant != Grant.PAGE
+        for (method, rule), access in declared_access(room.app).items()
+        if access.grant and method != "GET" and not (access.job or access.queues)
     }
-    assert {*JOBS, *QUERIES} <= granted
-    assert {
-        route for route in granted - {*JOBS, *QUERIES} if not route.startswith("GET")
-    } == WITHOUT_BACKGROUND_WORK
+    assert without_quota == WITHOUT_BACKGROUND_WORK
 
 
 def test_student_keeps_a_limited_number_of_runs_and_can_delete_one(room: Class) -> None:
@@ -118,12 +113,9 @@ def test_long_imports_block_only_their_own_student(room: Class) -> None:
     students = [room.join(f"S{number}") for number in range(IMPORT.running_max // JOBS_MAX)]
     runs = [run for student in students for run in begin_long_imports(room, student)]
     student, classmate, small = students[0], room.join(), saved_file(room, 1)
-    for route in JOBS:
-        method, rule = route.split()
+    for method, rule in (route for route, access in declared_access(room.app).items() if access.job):
         path = rule.replace("<run>", runs[0]).replace("<other>", runs[1]).replace("<", "").replace(">", "")
-        assert error(student.client.open(API + path, method=method, json={})) == (409, "student-jobs-max"), (
-            route
-        )
+        assert error(student.client.open(path, method=method, json={})) == (409, "student-jobs-max"), rule
     for member in (classmate, room.lecturer):
         opening = member.post("/openings", file=small).json["opening"]
         eventually(lambda: member.get(f"/openings/{opening}").json["state"] == "done", "the file is open")  # noqa: B023

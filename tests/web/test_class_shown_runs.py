@@ -11,8 +11,7 @@ import pytest
 from app import create_app
 from app.kubeapi.http.access import secret_of
 from app.server.common.permissions import embed_token
-from app.web.access import Permission
-from app.web.student_access import GRANTS, Grant
+from app.web.route_access import Grant, Permission
 from tests.patience import eventually
 from tests.support.class_members import Class, Member, error
 from tests.support.class_polls import call
@@ -104,7 +103,7 @@ def test_no_route_reveals_a_private_run(room: Class, reader: Member) -> None:
     for rule, method in routes(room.app):
         if expected_permission(rule, method) is Permission.PUBLIC or rule.rule == "/metrics":
             continue
-        is_page = GRANTS.get(("GET", rule.rule)) is Grant.PAGE
+        is_page = room.app.view_functions[rule.endpoint].access.grant is Grant.PAGE
         names_run = bool({"run", "other"} & rule.arguments) and not is_page
         for one, other in (
             ((run, room.run), (room.run, run), sides) if "other" in rule.arguments else [(run, "")]

@@ -11,7 +11,8 @@ import pytest
 from app import create_app
 from app.environment.config import Settings
 from app.server.common.permissions import embed_token, token_scope
-from app.web.access import role, watchers
+from app.web.access import role
+from app.web.route_access import Access, Permission
 from tests.support.permissions import (
     ALLOWED,
     API,
@@ -23,6 +24,7 @@ from tests.support.permissions import (
     WATCH,
     Site,
     Socket,
+    declared_access,
     expected_permission,
     routes,
 )
@@ -47,10 +49,11 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
 
 
 def test_every_route_declares_its_permission(site: Site) -> None:
-    for rule, method in routes(site.app):
-        if method != "OPTIONS" and not rule.rule.startswith(LIBRARY_ROUTES):
-            declared = getattr(site.app.view_functions[rule.endpoint], "permission", None)
-            assert declared == expected_permission(rule, method), f"{method} {rule}: see app/web/access.py"
+    assert {route: access.permission for route, access in declared_access(site.app).items()} == {
+        (method, rule.rule): expected_permission(rule, method)
+        for rule, method in routes(site.app)
+        if method not in ("HEAD", "OPTIONS") and not rule.rule.startswith(LIBRARY_ROUTES)
+    }
 
 
 @pytest.mark.slow
@@ -88,7 +91,8 @@ def test_route_with_a_missing_or_wrong_declaration_cannot_write(site: Site) -> N
     synod = site.app.extensions["synod"]
     app = create_app(synod.settings, synod)
     app.add_url_rule("/undeclared", "undeclared", lambda: "")
-    app.add_url_rule("/write/<name>", "write", watchers(lambda name: attrgetter(name)(synod)(*WRITES[name])))
+    write = Access(Permission.WATCH)(lambda name: attrgetter(name)(synod)(*WRITES[name]))
+    app.add_url_rule("/write/<name>", "write", write)
     for path in ("/undeclared", *(f"/write/{name}" for name in WRITES)):
         response = browser(app).get(path, headers={"Authorization": f"Bearer {WATCH}"})
         assert (response.status_code, response.get_json()["error"]["code"]) == (403, "watch-only"), path

@@ -9,9 +9,9 @@ from pydantic import BaseModel, Field
 
 from app.server.queries.applied import manifest_results
 from app.server.service import Synod
-from app.web.access import run_readers
 from app.web.api import blueprint
 from app.web.api.models import RUN_ID, Seq
+from app.web.route_access import Access, Grant, InPoll, Permission
 
 
 class ManifestPath(BaseModel):
@@ -49,7 +49,7 @@ def applied_api(synod: Synod) -> Any:
     api = blueprint("applied", "Per-object results of applied manifests.")
 
     @api.get("/runs/<run>/manifests/<seq>", responses={200: Applied})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.LIVE)
     def get_applied(path: ManifestPath) -> Response:
         """Get the results of a manifest so far. Poll while the state is `going`."""
         return jsonify(manifest_results(synod.runs, path.run, path.seq))

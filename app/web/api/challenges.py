@@ -9,14 +9,15 @@ from flask import Response, jsonify, make_response
 from pydantic import BaseModel, Field
 
 from app.i18n.language import current_locale
+from app.server.jobs.job import NEW_RUN
 from app.server.service import Synod
 from app.teaching.challenges.challenge import Challenge, builtin_challenges
 from app.teaching.challenges.score import Score
 from app.teaching.challenges.summary import describe_score, with_version_note
 from app.teaching.script.schema import localize
-from app.web.access import driver_only, run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunMeta, RunPath, Strict
+from app.web.route_access import Access, Grant, InPoll, Permission
 
 
 class ChallengePath(Strict):
@@ -78,19 +79,19 @@ def challenges_api(synod: Synod) -> Any:
     api = blueprint("challenges", "Goals to reach on a cluster, scored from its event log.")
 
     @api.get("/challenges", responses={200: ChallengeList})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_challenges() -> Response:
         """List the challenges, easiest first."""
         return jsonify(challenges=[_challenge_json(challenge) for challenge in builtin_challenges().values()])
 
     @api.post("/challenges/<challenge>/open", responses={201: RunMeta})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE, job=NEW_RUN, new_runs=1)
     def open_challenge(path: ChallengePath) -> Response:
         """Create a run for a challenge, paused at the start of the player's turn."""
         return make_response(jsonify(synod.challenges.begin(path.challenge)), 201)
 
     @api.get("/runs/<run>/challenge", responses={200: ChallengeAttempt})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.ANY, queues=True)
     def get_score(path: RunPath) -> Response:
         """Replay an attempt at a challenge and return its current score."""
         found = synod.challenges.score(path.run)

@@ -9,11 +9,11 @@ from flask import Response, jsonify
 from app.server.common.verdicts import checks
 from app.server.queries import explanations
 from app.server.service import Synod
-from app.web.access import run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.checks_models import Checks, Operations, OperationsQuery
 from app.web.api.history import json_response
 from app.web.api.models import RunPath
+from app.web.route_access import Access, Grant, InPoll, Permission
 
 
 def checks_api(synod: Synod) -> Any:
@@ -21,13 +21,13 @@ def checks_api(synod: Synod) -> Any:
     api = blueprint("checks", "Safety and liveness checks, and the history of client operations.")
 
     @api.get("/checks", responses={200: Checks})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_checks() -> Response:
         """List the checks that always run, and how each invariant from the literature is covered."""
         return jsonify(checks())
 
     @api.get("/runs/<run>/operations", responses={200: Operations})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.LIVE, queues=True)
     def list_operations(path: RunPath, query: OperationsQuery) -> Response:
         """List client operations and their results, and check whether they are linearizable."""
         return json_response(

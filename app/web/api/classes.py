@@ -15,19 +15,11 @@ from app.server.classes.run_list import shown_runs
 from app.server.jobs.job import Job
 from app.server.service import Synod
 from app.teaching.script.schema import Translations
-from app.web.access import (
-    cookie_student,
-    driver_only,
-    public,
-    reader,
-    role,
-    set_token_cookie,
-    student,
-    watchers,
-)
+from app.web.access import cookie_student, reader, role, set_token_cookie, student
 from app.web.api import blueprint
 from app.web.api.models import RunMeta, RunPath, Strict
 from app.web.api.practice import SEED_MAX, PracticeKind
+from app.web.route_access import Access, Grant, Permission
 
 COOKIE_LIFETIME_S = 365 * 86_400
 Name = Annotated[
@@ -212,7 +204,7 @@ def students_api(synod: Synod) -> Any:
     classroom = synod.classroom
 
     @api.post("/class/join", responses={200: ClassStatus, 201: ClassStatus})
-    @public
+    @Access(Permission.PUBLIC)
     def join_class(body: JoinClass) -> Response:
         """Become a student, and receive the token in a cookie. The lecturer keeps their identity.
 
@@ -229,20 +221,20 @@ def students_api(synod: Synod) -> Any:
         return response
 
     @api.post("/class/name", responses={200: ClassStatus})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE)
     def rename_student(body: StudentName) -> Response:
         """Set the calling student's name."""
         classroom.rename(student(), body.name)
         return jsonify(_status(synod, student()))
 
     @api.post("/class/sandbox", responses={200: RunMeta})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE)
     def open_sandbox() -> Response:
         """Get the calling student's sandbox. The first request creates it."""
         return jsonify(synod.runs.meta(classroom.open_sandbox(student())))
 
     @api.post("/class/progress", responses={200: StudentLessonStatus})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE)
     def record_progress(body: LessonStepReached) -> Response:
         """Record that the calling student has reached a step of a lesson."""
         classroom.record_step(student(), body.lesson, body.step, body.played_on)
@@ -256,13 +248,13 @@ def quotas_api(synod: Synod) -> Any:
     api = blueprint("quotas", "The jobs that count towards a student's quotas.")
 
     @api.get("/class/jobs", responses={200: JobList})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_jobs() -> Response:
         """List the students' imports and other jobs in progress. A student sees only their own."""
         return jsonify(jobs=[_job(*entry) for entry in synod.jobs.of_students(reader())])
 
     @api.delete("/class/jobs/<job>", responses={204: None})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE)
     def stop_job(path: JobPath) -> Response:
         """Stop a student's job, and delete its unfinished run."""
         synod.jobs.stop_student_job(path.job)
@@ -281,20 +273,20 @@ def class_api(synod: Synod) -> Any:
     classroom = synod.classroom
 
     @api.get("/class", responses={200: ClassStatus})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def get_class() -> Response:
         """Get the caller's place in the class, and the run that the class is watching."""
         return jsonify(_status(synod, student()))
 
     @api.post("/class/projector", responses={200: ClassStatus})
-    @driver_only
+    @Access(Permission.DRIVE)
     def project(body: Projection) -> Response:
         """Put a sandbox on the projector. The viewers of the lecturer's run follow, and every student may read it."""
         classroom.project(body.run)
         return jsonify(_status(synod, ""))
 
     @api.post("/class/renew", responses={201: Roster})
-    @driver_only
+    @Access(Permission.DRIVE)
     def renew_class() -> Response:
         """Start a new class. The join link changes, and the previous students lose their access."""
         classroom.renew()
@@ -311,20 +303,20 @@ def shown_runs_api(synod: Synod) -> Any:
     classroom = synod.classroom
 
     @api.get("/class/runs", responses={200: ShownRunList})
-    @watchers
+    @Access(Permission.WATCH)
     def list_shown_runs() -> Response:
         """List the runs that every student may read, newest first, without the built-in lessons and talks."""
         return jsonify(runs=shown_runs(synod.runs, classroom))
 
     @api.put("/class/runs/<run>", responses={200: ShownRunList})
-    @driver_only
+    @Access(Permission.DRIVE)
     def show_run(path: RunPath) -> Response:
         """Let the class read and copy a run of the lecturer's."""
         classroom.show(path.run)
         return jsonify(runs=shown_runs(synod.runs, classroom))
 
     @api.delete("/class/runs/<run>", responses={200: ShownRunList})
-    @driver_only
+    @Access(Permission.DRIVE)
     def withdraw_run(path: RunPath) -> Response:
         """Make a run private. Students keep their copies. If it is the shared cluster, a new one takes its place."""
         classroom.withdraw(path.run)
@@ -339,7 +331,7 @@ def class_results_api(synod: Synod) -> Any:
     classroom = synod.classroom
 
     @api.post("/class/answers", responses={200: StudentLessonStatus})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE)
     def answer_question(body: LessonAnswer) -> Response:
         """Record the calling student's answer to a lesson's question. Only their first answer counts.
 
@@ -349,7 +341,7 @@ def class_results_api(synod: Synod) -> Any:
         return jsonify(_lesson_status(synod, body.lesson))
 
     @api.post("/class/practice", responses={200: ClassStatus})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE, queues=True)
     def answer_practice_question(body: PracticeAnswer) -> Response:
         """Record the calling student's answer to a practice question. Only their first answer counts."""
         is_correct = is_correct_practice(body.kind, body.seed, set(body.chosen))
@@ -357,13 +349,13 @@ def class_results_api(synod: Synod) -> Any:
         return jsonify(_status(synod, student()))
 
     @api.get("/class/students", responses={200: Roster})
-    @watchers
+    @Access(Permission.WATCH)
     def list_students() -> Response:
         """List the students with their results, and the questions that they have answered."""
         return jsonify(_roster(synod))
 
     @api.get("/class/results.csv", responses={200: {"content": {"text/csv": {}}}})
-    @watchers
+    @Access(Permission.WATCH)
     def export_results() -> Response:
         """Download the results, with one row per student."""
         number = classroom.current.number
@@ -371,7 +363,7 @@ def class_results_api(synod: Synod) -> Any:
         return _download(f"class-{number}-results", text)
 
     @api.get("/class/questions.csv", responses={200: {"content": {"text/csv": {}}}})
-    @watchers
+    @Access(Permission.WATCH)
     def export_questions() -> Response:
         """Download the questions, starting with the one that most students got wrong."""
         number = classroom.current.number

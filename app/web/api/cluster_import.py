@@ -13,10 +13,12 @@ from app.experiments.disruption.doubts import accepted_names
 from app.experiments.disruption.results import DRAIN, LOSE_ZONE
 from app.i18n import translate
 from app.scenarios.cluster_import.dump import UPLOAD_BYTES_MAX
+from app.server.jobs.job import IMPORT
 from app.server.service import Synod
-from app.web.access import driver_only, role
+from app.web.access import role
 from app.web.api import blueprint
 from app.web.api.models import SeedField, Strict
+from app.web.route_access import Access, Grant, Permission
 
 
 class ClusterDump(Strict):
@@ -149,20 +151,20 @@ def cluster_import_api(synod: Synod) -> Any:
     clusters = synod.clusters
 
     @api.post("/clusters", responses={201: ClusterRun})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE, job=IMPORT, new_runs=1)
     def bring_cluster(body: ClusterText) -> Response:
         """Start a run with the nodes and workloads of a cluster dump, without the values that may be credentials."""
         created = clusters.open(body.objects, body.scenario, body.seed)
         return make_response(jsonify(msgspec.to_builtins(created)), 201)
 
     @api.post("/clusters/targets", responses={200: ClusterTargets})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.READ, job=IMPORT)
     def list_cluster_targets(body: ClusterDump) -> Response:
         """List the nodes and zones of a cluster dump. Nothing is stored."""
         return jsonify(clusters.targets(body.objects))
 
     @api.post("/clusters/what-if", responses={200: ClusterPredictions})
-    @driver_only
+    @Access(Permission.DRIVE)
     def predict_disruption(body: ClusterQuestion) -> Response:
         """Predict what draining a node or losing a zone does to the cluster in a dump. Nothing is stored."""
         question = Question(

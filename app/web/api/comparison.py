@@ -9,7 +9,6 @@ from flask import Response, jsonify, make_response, request
 from app.i18n import translate, translate_or
 from app.server.common.offload import parse_in_thread
 from app.server.service import Synod
-from app.web.access import driver_only, watchers
 from app.web.api import blueprint
 from app.web.api.comparison_models import (
     ComparisonList,
@@ -22,6 +21,7 @@ from app.web.api.comparison_models import (
 )
 from app.web.api.models import RunMeta
 from app.web.api.search import SECOND, or_404
+from app.web.route_access import Access, Grant, Permission
 
 
 def comparison_api(synod: Synod) -> Any:
@@ -29,13 +29,13 @@ def comparison_api(synod: Synod) -> Any:
     api = blueprint("comparisons", "Scheduler profiles, compared on the same workload.")
 
     @api.get("/comparisons", responses={200: ComparisonList})
-    @watchers
+    @Access(Permission.WATCH)
     def list_comparisons() -> Response:
         """List recent comparisons, newest first, without their time series."""
         return jsonify(comparisons=synod.comparisons.reports())
 
     @api.post("/comparisons", responses={202: ComparisonModel})
-    @driver_only
+    @Access(Permission.DRIVE)
     def begin_comparison(body: NewComparison) -> Response:
         """Run the same commands under each profile, in worker processes. Poll the comparison for progress."""
         scenario, workload, profiles = parse_in_thread(
@@ -46,19 +46,19 @@ def comparison_api(synod: Synod) -> Any:
         return make_response(jsonify(report), 202)
 
     @api.get("/comparisons/<comparison>", responses={200: ComparisonModel})
-    @watchers
+    @Access(Permission.WATCH)
     def get_comparison(path: ComparisonPath) -> Response:
         """Get the progress and measurements of a comparison."""
         return jsonify(or_404("comparison", path.comparison, synod.comparisons.report))
 
     @api.delete("/comparisons/<comparison>", responses={200: ComparisonModel})
-    @driver_only
+    @Access(Permission.DRIVE)
     def stop_comparison(path: ComparisonPath) -> Response:
         """Stop a comparison and keep its measurements."""
         return jsonify(or_404("comparison", path.comparison, synod.comparisons.cancel))
 
     @api.post("/comparisons/<comparison>/open", responses={201: RunMeta})
-    @driver_only
+    @Access(Permission.DRIVE)
     def open_side(path: ComparisonPath, body: SideWish) -> Response:
         """Create a run from one side of a comparison, paused at its end."""
         meta = or_404("comparison", path.comparison, lambda name: synod.comparisons.open(name, body.side))
@@ -72,7 +72,7 @@ def profiles_api(synod: Synod) -> Any:
     api = blueprint("profiles", "Built-in scheduler profiles and workloads.")
 
     @api.get("/profiles", responses={200: ProfileList})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_profiles() -> Response:
         """List the built-in scheduler profiles."""
         from app.scenarios.library import load_profile, shipped_profiles
@@ -90,7 +90,7 @@ def profiles_api(synod: Synod) -> Any:
         )
 
     @api.get("/workloads", responses={200: WorkloadList})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_workloads() -> Response:
         """List the built-in workloads."""
         from app.scenarios.library import load_workload, shipped_workloads

@@ -8,8 +8,9 @@ from pydantic import BaseModel
 
 from app.history.files import file_of, fingerprint
 from app.server.service import Synod
-from app.web.access import public, role
+from app.web.access import role
 from app.web.api import blueprint
+from app.web.route_access import Access, Permission
 
 
 class ServedDatabase(BaseModel):
@@ -32,7 +33,7 @@ def database_api(synod: Synod) -> Any:
                 live.flush()
 
     @api.get("/database", responses={200: ServedDatabase})
-    @public
+    @Access(Permission.PUBLIC)
     def get_database() -> dict[str, str]:
         """Identify the database. For the drive role, the latest entries of the live runs are stored first."""
         url, file = synod.settings.database, None

@@ -10,8 +10,9 @@ from pydantic import BaseModel
 from app.i18n.language import current_locale
 from app.server.service import Synod
 from app.teaching.demos.library import all_demos
-from app.web.access import role, watchers
+from app.web.access import role
 from app.web.api import blueprint
+from app.web.route_access import Access, Grant, Permission
 
 
 class Demos(BaseModel):
@@ -26,7 +27,7 @@ def demos_api(synod: Synod) -> Any:
     api = blueprint("demos", "Talks that are written as scripts.")
 
     @api.get("/demos", responses={200: Demos})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_demos() -> Response:
         """List the demos."""
         files, problems = all_demos(synod.settings.demos)

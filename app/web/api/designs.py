@@ -14,9 +14,9 @@ from app.scenarios.tolerance import tolerance, tolerance_text
 from app.scenarios.writer import short_yaml
 from app.server.common.offload import call_in_thread
 from app.server.service import Synod
-from app.web.access import run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath, SettingsField, Strict
+from app.web.route_access import Access, Grant, Permission
 
 
 class DesignRequest(Strict):
@@ -67,13 +67,13 @@ def designs_api(synod: Synod) -> Any:
     api = blueprint("designs", "Built-in scenarios with settings, and what they tolerate.")
 
     @api.post("/designs", responses={200: DesignReport})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ, queues=True)
     def describe_design(body: DesignRequest) -> Response:
         """Validate a design and describe it. Nothing is created."""
         return jsonify(call_in_thread(lambda: _report(body)))
 
     @api.get("/runs/<run>/design", responses={200: RunDesign})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, queues=True)
     def get_run_design(path: RunPath) -> Response:
         """Get the design that is closest to a run's scenario."""
         stored = synod.runs.stored(path.run)

@@ -9,10 +9,10 @@ from pydantic import BaseModel
 
 from app.server.queries.difference import RunDifference, difference
 from app.server.service import Synod
-from app.web.access import watchers
 from app.web.api import blueprint
 from app.web.api.models import Query, RunPath
 from app.web.api.structs import fields_of
+from app.web.route_access import Access, Grant, Permission
 from app.world.report.comparison import ChangedFigure
 
 
@@ -65,7 +65,7 @@ def difference_api(synod: Synod) -> Any:
     api = blueprint("difference", "Comparison of two runs.")
 
     @api.get("/runs/<run>/difference/<other>", responses={200: Difference})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ, queues=True)
     def get_difference(path: RunsPath, query: DifferenceQuery) -> Response:
         """Get the first difference between two runs, its cause and its consequences."""
         return jsonify(difference(synod.runs, path.run, path.other, query.default_names))

@@ -9,10 +9,11 @@ from flask import Response, jsonify
 from pydantic import BaseModel
 
 from app.server.service import Synod
-from app.web.access import student, watchers
+from app.web.access import student
 from app.web.api import blueprint
 from app.web.api.models import RunPath
 from app.web.proxies import public_root
+from app.web.route_access import Access, Grant, Permission
 
 
 class EmbedLink(BaseModel):
@@ -27,7 +28,7 @@ def embed_api(synod: Synod) -> Any:
     api = blueprint("embed", "Links for embedding a run in another page.")
 
     @api.get("/runs/<run>/embed", responses={200: EmbedLink})
-    @watchers
+    @Access(Permission.WATCH, Grant.OWN)
     def get_embed_link(path: RunPath) -> Response:
         """Get the URL of a run's embedded view, with a token that can only read this run."""
         run = synod.runs.stored(path.run).run

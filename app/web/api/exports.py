@@ -18,10 +18,12 @@ from app.history.whole_reader import EntriesLostError
 from app.i18n import translate_code
 from app.server.common.errors import RefusedError
 from app.server.files.exporting import export_chunks, export_warnings
+from app.server.jobs.job import EXPORT
 from app.server.service import Synod
-from app.web.access import role_on, run_readers, watchers
+from app.web.access import role_on
 from app.web.api import blueprint
 from app.web.api.models import Query, RunPath, Seq
+from app.web.route_access import Access, Grant, Permission
 
 FILES = {
     f"{export.file_label or name}{suffix}": name
@@ -91,7 +93,7 @@ def exports_api(synod: Synod) -> Any:
     api = blueprint("exports", "Exports of runs in formats for other tools.")
 
     @api.get("/exports", responses={200: Exports})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_exports() -> dict[str, Any]:
         """List the export formats."""
         available = {file: name for file, name in FILES.items() if EXPORTS[name].is_available}
@@ -104,7 +106,7 @@ def exports_api(synod: Synod) -> Any:
     @api.get(
         "/runs/<run>/exports/<file>", responses={200: {"content": {mime: {} for mime in MIME_TYPES.values()}}}
     )
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, job=EXPORT)
     def export_run(path: ExportPath, query: ExportQuery) -> Response:
         """Export a run, or a time range of it, as a file. The response is streamed.
 

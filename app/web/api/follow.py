@@ -14,13 +14,14 @@ from app.experiments.follow.story import AppliedRule, Progress, RuleLine, Source
 from app.i18n import translate_code
 from app.kubeapi.disconnects import disconnect_detector
 from app.server.common.errors import RefusedError
+from app.server.jobs.job import NEW_RUN
 from app.server.queries.following import run_job
 from app.server.repeat.alternatives import record_alternative
 from app.server.service import Synod
-from app.web.access import driver_only, run_readers
 from app.web.api import blueprint
 from app.web.api.models import Query, RunPath, Seq
 from app.web.api.structs import fields_of
+from app.web.route_access import Access, Grant, InPoll, Permission
 
 
 class FollowQuery(Query):
@@ -127,13 +128,13 @@ def follow_api(synod: Synod) -> Any:
         return jsonify(run_job(synod.runs, synod.processes, is_abandoned, job, run, **arguments))
 
     @api.get("/runs/<run>/follow", responses={200: FollowedModel})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, queues=True)
     def follow(path: RunPath, query: FollowQuery) -> Response:
         """Get the steps of one write, election or task, each with the rule that the node applied."""
         return respond("follow", path.run, subject=query.model_dump())
 
     @api.get("/runs/<run>/messages/<message>", responses={200: MessageFieldsModel})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.LIVE, queues=True)
     def get_message(path: MessagePath, query: MessageQuery) -> Response:
         """Get the fields of a message."""
         return respond("message", path.run, message=path.message, at_us=query.at_us)
@@ -150,7 +151,7 @@ def alternatives_api(synod: Synod) -> Any:
         return run_job(synod.runs, synod.processes, is_abandoned, "alternative", path.run, seq=path.seq)
 
     @api.get("/runs/<run>/alternatives/<seq>", responses={200: AlternativeModel})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, queues=True)
     def get_alternative(path: OutcomePath) -> Response:
         """Test whether another order of an election's replies reverses the outcome of a write."""
         result = search(path)
@@ -159,7 +160,7 @@ def alternatives_api(synod: Synod) -> Any:
         return jsonify(state=result["state"], question=question)
 
     @api.post("/runs/<run>/alternatives/<seq>/branch", responses={201: OpenedAlternative})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.COPY, job=NEW_RUN)
     def open_alternative(path: OutcomePath) -> Response:
         """Create a branch with the other ending of a write."""
         is_abandoned, result = disconnect_detector(request.environ), search(path)

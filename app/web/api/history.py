@@ -15,7 +15,7 @@ from app.server.common.errors import RefusedError, RunNotReadyError
 from app.server.common.verdicts import verdicts
 from app.server.queries.results import require_known_node
 from app.server.service import Synod
-from app.web.access import readable_seq, run_readers
+from app.web.access import readable_seq
 from app.web.api import blueprint
 from app.web.api.models import (
     EntriesQuery,
@@ -31,6 +31,7 @@ from app.web.api.models import (
 )
 from app.web.api.summary_models import RunSummary, SummaryQuery
 from app.web.recording_cache import cached_for_lessons
+from app.web.route_access import Access, Grant, InPoll, Permission
 from app.world.wire import entry_as_dict, field_names
 
 MSGPACK = "application/msgpack"
@@ -70,7 +71,7 @@ def history_api(synod: Synod) -> Any:
     api = blueprint("history", "Recorded log entries and keyframes.")
 
     @api.get("/runs/<run>/entries", responses={200: ENTRIES_RESPONSE})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.ANY)
     @cached_for_lessons(synod)
     def list_entries(path: RunPath, query: EntriesQuery) -> Response:
         """List log entries in order, as JSON objects or, with `Accept: application/msgpack`, as an array of wire
@@ -95,7 +96,7 @@ def history_api(synod: Synod) -> Any:
         )
 
     @api.get("/runs/<run>/keyframe", responses={200: {"content": {MSGPACK: BINARY}}})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.ANY)
     @cached_for_lessons(synod)
     def get_keyframe(path: RunPath, query: KeyframeQuery) -> Response:
         """Get a keyframe as MessagePack {seq, at_us, digest, view}.
@@ -127,7 +128,7 @@ def marks_api(synod: Synod) -> Any:
     api = blueprint("marks", "Key events (landmarks) and checker verdicts.")
 
     @api.get("/runs/<run>/landmarks", responses={200: Landmarks})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.ANY)
     @cached_for_lessons(synod)
     def list_landmarks(path: RunPath, query: LandmarksQuery) -> Response:
         """List the key events of a run."""
@@ -137,7 +138,7 @@ def marks_api(synod: Synod) -> Any:
         return json_response({"landmarks": _readable(found, 0), "next": next_page})
 
     @api.get("/runs/<run>/leaders", responses={200: LeaderTimeline})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.LIVE)
     def list_leaders(path: RunPath) -> Response:
         """List the leaders and outages in the recorded part of a run."""
         # Unlike `flush_run`, this does not resume the run, so it can be called for every run in a list.
@@ -148,13 +149,13 @@ def marks_api(synod: Synod) -> Any:
         return json_response(leaders_of(synod.runs.summaries, synod.runs.stored(path.run), budget))
 
     @api.get("/runs/<run>/summary", responses={200: RunSummary})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.LIVE)
     def get_summary(path: RunPath, query: SummaryQuery) -> Response:
         """Summarise a run or a time range: figures, episodes, actions, leaders, outages and violations."""
         return json_response(synod.runs.summary(path.run, query.from_us, query.to_us))
 
     @api.get("/runs/<run>/verdicts", responses={200: Verdicts})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.ANY)
     @cached_for_lessons(synod)
     def list_verdicts(path: RunPath, query: VerdictsQuery) -> Response:
         """List the checkers' verdicts for a run."""

@@ -12,15 +12,16 @@ from app.i18n import translate
 from app.runs.report import ReplayReport
 from app.server.files.database_import import database_bytes_max
 from app.server.files.imports import RunImport
+from app.server.jobs.job import IMPORT
 from app.server.runs.replays import report_fields
 from app.server.service import Synod
-from app.web.access import driver_only, watchers
 from app.web.api import blueprint
 from app.web.api.cluster_import import ClusterRun, ClusterText, allow_large_dump
 from app.web.api.models import Strict
 from app.web.api.replay_models import ReplayReportModel
 from app.web.api.run_file import RunText, allow_large_file
 from app.web.api.structs import fields_of
+from app.web.route_access import Access, Grant, Permission
 
 
 class OpeningPath(Strict):
@@ -57,20 +58,20 @@ def openings_api(synod: Synod) -> Any:
     openings = synod.imports
 
     @api.post("/openings", responses={202: OpeningAnswer})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE, job=IMPORT, new_runs=1)
     def begin_opening(body: RunText) -> Response:
         """Import a saved run like `POST /files`, but return immediately. Poll the import for progress."""
         return make_response(jsonify(_to_json(openings.begin_file(body.file))), 202)
 
     @api.post("/openings/database", responses={202: OpeningAnswer})
-    @driver_only
+    @Access(Permission.DRIVE)
     def begin_database() -> Response:
         """Import the runs, results and classes of an SQLite database. Send the file, plain or gzipped, as the body."""
         request.max_content_length = database_bytes_max(synod.settings.retain_bytes)
         return make_response(jsonify(_to_json(openings.begin_database(request.stream))), 202)
 
     @api.post("/openings/cluster", responses={202: OpeningAnswer})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE, job=IMPORT, new_runs=1)
     def begin_cluster(body: ClusterText) -> Response:
         """Import a cluster dump like `POST /clusters`, but return immediately. Poll the import for progress."""
         return make_response(
@@ -78,13 +79,13 @@ def openings_api(synod: Synod) -> Any:
         )
 
     @api.get("/openings/<opening>", responses={200: OpeningAnswer})
-    @watchers
+    @Access(Permission.WATCH, Grant.CREATE)
     def get_opening(path: OpeningPath) -> Response:
         """Get the progress of an import."""
         return jsonify(_to_json(openings.get(path.opening)))
 
     @api.delete("/openings/<opening>", responses={200: OpeningAnswer})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE)
     def stop_opening(path: OpeningPath) -> Response:
         """Stop an import and keep the runs that are already imported."""
         return jsonify(_to_json(openings.stop(path.opening)))

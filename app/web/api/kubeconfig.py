@@ -10,10 +10,11 @@ from pydantic import BaseModel
 from app.kubeapi.http.access import SEPARATOR, address_of, secret_of
 from app.kubeapi.kubeconfig import kubeconfig
 from app.server.service import Synod
-from app.web.access import VISITOR_TOKEN, role, student, watchers
+from app.web.access import VISITOR_TOKEN, role, student
 from app.web.api import blueprint
 from app.web.api.models import RunPath
 from app.web.proxies import public_root
+from app.web.route_access import Access, Grant, InPoll, Permission
 
 
 class Kubeconfig(BaseModel):
@@ -32,7 +33,7 @@ def kubeconfig_api(synod: Synod) -> Any:
     api = blueprint("kubeconfig", "Connection settings for kubectl.")
 
     @api.get("/runs/<run>/kubeconfig", responses={200: Kubeconfig})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ, poll=InPoll.LIVE)
     def get_kubeconfig(path: RunPath) -> Response:
         """Get the kubeconfig for a run. Callers with the watch role get a read-only URL."""
         run = synod.runs.stored(path.run).run

@@ -14,10 +14,11 @@ from app.teaching.demos.library import known_demos
 from app.teaching.learn_index import learn_index
 from app.teaching.lessons.lesson import Track
 from app.teaching.script.schema import Translations
-from app.web.access import driver_only, reader, run_readers, watchers
+from app.web.access import reader
 from app.web.api import blueprint
 from app.web.api.models import RunPath, Strict
 from app.web.api.talks import Talk
+from app.web.route_access import Access, Grant, InPoll, Permission
 
 
 class LessonPath(Strict):
@@ -254,33 +255,33 @@ def lessons_api(synod: Synod) -> Any:
     lessons = synod.lessons
 
     @api.get("/lessons", responses={200: LessonList})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_lessons() -> Response:
         """List the lessons in course order."""
         found, problems = lessons.all()
         return jsonify(lessons=[{**status.to_json(), "steps": []} for status in found], problems=problems)
 
     @api.get("/learn-index", responses={200: LearnIndex})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def get_learn_index() -> Response:
         """List the common questions, and the terms that the lessons define."""
         course = [status.file.lesson for status in lessons.all()[0]]
         return jsonify(learn_index(course, [file.demo for file in known_demos().values()]))
 
     @api.get("/lessons/<lesson>", responses={200: LessonModel})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def get_lesson(path: LessonPath) -> Response:
         """Get a lesson, with its steps. Poll while its state is `running`."""
         return jsonify(_opened(synod, path.lesson))
 
     @api.post("/lessons/<lesson>/open", responses={202: LessonModel})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.SHARED)
     def open_lesson(path: LessonPath, body: OpenLesson) -> Response:
         """Play a lesson once. Poll until its state is `done` or `failed`; `{"retry": true}` restarts a failed one."""
         return make_response(jsonify(_opened(synod, path.lesson, body.retry)), 202)
 
     @api.get("/runs/<run>/exercise", responses={200: ExerciseResult})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.ANY, queues=True)
     def get_exercise(path: RunPath) -> Response:
         """Replay an attempt at a lesson's exercise and return the goals that it has met."""
         attempt = synod.exercises.check(path.run)

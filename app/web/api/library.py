@@ -8,9 +8,9 @@ from flask import Response, jsonify
 
 from app.i18n import translate_or
 from app.server.service import Synod
-from app.web.access import watchers
 from app.web.api import blueprint
 from app.web.api.models import Scalability, Scenarios
+from app.web.route_access import Access, Grant, Permission
 
 
 def library_api(synod: Synod) -> Any:
@@ -18,7 +18,7 @@ def library_api(synod: Synod) -> Any:
     api = blueprint("library", "Built-in scenarios and the scalability benchmark.")
 
     @api.get("/scenarios", responses={200: Scenarios})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_scenarios() -> Response:
         """List the built-in scenarios."""
         from app.scenarios import load_scenario, shipped
@@ -38,7 +38,7 @@ def library_api(synod: Synod) -> Any:
         return jsonify(scenarios=rows)
 
     @api.get("/scalability", responses={200: Scalability})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def get_scalability() -> Response:
         """Get commit throughput by cluster size. It is measured in the background."""
         return jsonify(synod.scalability())

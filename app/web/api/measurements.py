@@ -10,8 +10,8 @@ from app.experiments.measure import QUESTIONS, Plan, make_plan, to_csv, to_svg
 from app.i18n import translate_code
 from app.scenarios import load_shipped
 from app.server.common.offload import call_in_thread
+from app.server.jobs.job import NEW_RUN
 from app.server.service import Synod
-from app.web.access import driver_only, watchers
 from app.web.api import blueprint
 from app.web.api.measurement_models import (
     MeasurementExportPath,
@@ -23,6 +23,7 @@ from app.web.api.measurement_models import (
     OpenedTrial,
     TrialRequest,
 )
+from app.web.route_access import Access, Grant, Permission
 
 EXPORTS = {"csv": (to_csv, "text/csv"), "svg": (to_svg, "image/svg+xml")}
 
@@ -32,32 +33,32 @@ def measurements_api(synod: Synod) -> Any:
     api = blueprint("measurements", "Measurements of a design over many seeds.")
 
     @api.get("/questions", responses={200: MeasureQuestions})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_questions() -> Response:
         """List what can be measured."""
         return jsonify(questions=[_describe_question(name) for name in QUESTIONS])
 
     @api.get("/measurements", responses={200: MeasurementList})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_measurements() -> Response:
         """List the running measurements and the latest results."""
         return jsonify(measurements=synod.measurements.recent())
 
     @api.post("/measurements", responses={202: MeasurementStatus})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE, queues=True)
     def begin_measurement(body: NewMeasurement) -> Response:
         """Start a measurement in worker processes, unless it already has a result. Poll it for progress."""
         measurement = synod.measurements.begin(call_in_thread(lambda: _plan(body)))
         return make_response(jsonify(synod.measurements.status(measurement)), 202)
 
     @api.get("/measurements/<measurement>", responses={200: MeasurementStatus})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def get_measurement(path: MeasurementPath) -> Response:
         """Get the progress or the result of a measurement."""
         return jsonify(synod.measurements.status(path.measurement))
 
     @api.delete("/measurements/<measurement>", responses={200: MeasurementStatus})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE)
     def cancel_measurement(path: MeasurementPath) -> Response:
         """Stop a measurement and keep the trials that have finished."""
         synod.measurements.cancel(path.measurement)
@@ -71,7 +72,7 @@ def measurement_results_api(synod: Synod) -> Any:
     api = blueprint("measurement-results", "The exports and the trials of a measurement.")
 
     @api.get("/measurements/<measurement>/exports/<format>", responses={200: {"description": "The file"}})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ, queues=True)
     def export_measurement(path: MeasurementExportPath) -> Response:
         """Download a result's table as CSV, or its chart as SVG."""
         result, (write, mimetype) = synod.measurements.stored(path.measurement).result, EXPORTS[path.format]
@@ -80,7 +81,7 @@ def measurement_results_api(synod: Synod) -> Any:
         return Response(text, mimetype=mimetype, headers={"Content-Disposition": disposition})
 
     @api.post("/measurements/<measurement>/open", responses={201: OpenedTrial})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE, job=NEW_RUN, new_runs=1)
     def open_trial(path: MeasurementPath, body: TrialRequest) -> Response:
         """Create a run that repeats one trial, paused at its end."""
         trial = synod.measurements.open_trial(path.measurement, body.row, body.seed)

@@ -11,10 +11,10 @@ from app.formats.note import Note
 from app.history.notes import Notes
 from app.server.runs.notes import save_note
 from app.server.service import Synod
-from app.web.access import driver_only
 from app.web.api import blueprint
 from app.web.api.history import json_response
 from app.web.api.models import RunNote, RunPath, Seq, Strict
+from app.web.route_access import Access, Grant, Permission
 
 
 class NoteChange(Strict):
@@ -44,13 +44,13 @@ def notes_api(synod: Synod) -> Any:
         return response
 
     @api.get("/runs/<run>/notes", responses={200: NoteList})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.OWN)
     def list_notes(path: RunPath) -> Response:
         """List a run's notes. A student may read only those of their own runs."""
         return listed(synod.runs.stored(path.run).run)
 
     @api.put("/runs/<run>/notes", responses={200: NoteList})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.OWN)
     def put_note(path: RunPath, body: NoteChange) -> Response:
         """Add, change or delete one note. `note-changed` has the current `text`, if that is not `replaces`."""
         save_note(synod.runs, path.run, Note(body.at_us, body.text.strip()), body.replaces)

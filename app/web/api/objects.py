@@ -10,9 +10,10 @@ from pydantic import BaseModel, Field
 from app.server.common.errors import RefusedError
 from app.server.kubernetes.previews import documents, preview
 from app.server.service import Synod
-from app.web.access import driver_only, role_on, run_readers
+from app.web.access import role_on
 from app.web.api import blueprint
 from app.web.api.models import RunPath, Strict
+from app.web.route_access import Access, Grant, InPoll, Permission
 
 
 class SeenObject(Strict):
@@ -55,7 +56,7 @@ def objects_api(synod: Synod) -> Any:
     api = blueprint("objects", "Kubernetes object documents and manifest previews.")
 
     @api.post("/runs/<run>/documents", responses={200: ObjectDocuments})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.LIVE)
     def get_documents(path: RunPath, body: SeenObject) -> Response:
         """Convert an object from the cluster state to Kubernetes API form, and get its current version."""
         drives = role_on(path.run) == "drive"
@@ -65,7 +66,7 @@ def objects_api(synod: Synod) -> Any:
         return jsonify(then=then, now=now)
 
     @api.post("/runs/<run>/preview", responses={200: Preview})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.OWN, queues=True)
     def preview_manifest(path: RunPath, body: ManifestText) -> Response:
         """Preview the effect of applying a manifest, without changing anything."""
         return jsonify(objects=preview(synod.kubernetes, path.run, body.manifest))

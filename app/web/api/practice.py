@@ -12,9 +12,9 @@ from app.scenarios import stored_scenario
 from app.server.common.offload import call_in_thread
 from app.server.service import Synod
 from app.teaching.practice import generate, questions_about
-from app.web.access import run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.models import Query, RunPath
+from app.web.route_access import Access, Grant, Permission
 
 PracticeKind = Literal["election", "safe-entries", "proposal", "proposed-value"]
 SEED_MAX = 999_999_999
@@ -68,13 +68,13 @@ def practice_api(synod: Synod) -> Any:
     api = blueprint("practice", "Questions generated from a seed, and answered by the simulation.")
 
     @api.get("/practice/<kind>/<seed>", responses={200: PracticeQuestion})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def get_practice_question(path: PracticePath) -> Response:
         """Generate a practice question, with its answer."""
         return jsonify(msgspec.to_builtins(generate(path.kind, path.seed)))
 
     @api.get("/runs/<run>/practice", responses={200: RunQuestions})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, queues=True)
     def get_run_questions(path: RunPath) -> Response:
         """Get the practice questions about the given state in which a run started, with their answers."""
         text = synod.runs.stored(path.run).scenario_text

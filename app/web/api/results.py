@@ -9,9 +9,9 @@ from pydantic import BaseModel, Field
 
 from app.server.queries.results import command_result
 from app.server.service import Synod
-from app.web.access import watchers
 from app.web.api import blueprint
 from app.web.api.models import RUN_ID, Seq
+from app.web.route_access import Access, Grant, InPoll, Permission
 
 
 class CommandPath(BaseModel):
@@ -41,7 +41,7 @@ def results_api(synod: Synod) -> Any:
     api = blueprint("results", "The results of commands.")
 
     @api.get("/runs/<run>/commands/<seq>", responses={200: CommandStatus})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ, poll=InPoll.LIVE)
     def get_command_result(path: CommandPath) -> Response:
         """Get the result of a command. Poll while it is `pending`."""
         return jsonify(command_result(synod.runs, path.run, path.seq))

@@ -14,15 +14,17 @@ from app.i18n import translate_code
 from app.server.common.permissions import read_only
 from app.server.files import private
 from app.server.files.run_file import open_file, run_file_text
+from app.server.jobs.job import EXPORT, IMPORT
 from app.server.runs.replays import report_fields
 from app.server.service import Synod
-from app.web.access import driver_only, role_on, run_readers, watchers
+from app.web.access import role_on
 from app.web.api import blueprint
 from app.web.api.history import json_response
 from app.web.api.models import Query, RunMeta, RunPath, Strict
 from app.web.api.replay_models import ReplayReportModel
 from app.web.api.structs import model_of
 from app.web.errors import error_response
+from app.web.route_access import Access, Grant, InPoll, Permission
 
 if TYPE_CHECKING:
     PrivateContent = BaseModel
@@ -85,7 +87,7 @@ def run_file_api(synod: Synod) -> Any:
     api.before_request(allow_large_file)
 
     @api.get("/runs/<run>/file", responses={200: {"content": {"application/json": {}}}})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, job=EXPORT)
     def save_run(path: RunPath, query: SavedQuery) -> Response:
         """Download a run's inputs, with digests to verify a replay, and its recording.
 
@@ -102,7 +104,7 @@ def run_file_api(synod: Synod) -> Any:
         return response
 
     @api.get("/runs/<run>/private", responses={200: PrivateContent})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ, poll=InPoll.LIVE)
     def get_private_content(path: RunPath) -> Response:
         """List what `include_notes` and `include_secrets` add to a copy. Without the drive role, that is nothing."""
         runs, content = synod.runs, private.PrivateContent()
@@ -114,13 +116,13 @@ def run_file_api(synod: Synod) -> Any:
         return response
 
     @api.get("/runs/<run>/replay", responses={200: ReplayReportModel})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def get_replay_report(path: RunPath) -> Response:
         """Get what did not carry over when a run was opened from a file or branched from another simulation version."""
         return jsonify(report_fields(synod.replays.report(synod.runs.stored(path.run).run)))
 
     @api.post("/files", responses={201: OpenedRun})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE, job=IMPORT, new_runs=1)
     def open_saved(body: RunText) -> Response:
         """Open a saved run as a new run, paused where the file ends."""
         return make_response(jsonify(open_file(synod.runs, synod.replays, body.file)), 201)

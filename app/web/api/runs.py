@@ -17,12 +17,13 @@ from app.server.classes.run_list import add_run_notes, matching_runs, visible_ru
 from app.server.common.errors import RefusedError, refused_dict
 from app.server.common.offload import INLINE_CHARS_MAX, parse_in_thread
 from app.server.common.scenario_text import text_of
+from app.server.jobs.job import NEW_RUN, VERIFICATION
 from app.server.queries.verification import verify
 from app.server.runs.replays import report_fields
 from app.server.runs.restart import reset_run, restart_run
 from app.server.service import Synod
 from app.vocabulary.base import Refused
-from app.web.access import driver_only, reader, role, run_readers, student, watchers
+from app.web.access import reader, role, student
 from app.web.api import blueprint
 from app.web.api.models import (
     BranchWish,
@@ -44,6 +45,7 @@ from app.web.api.models import (
 from app.web.api.replay_models import BranchedRun
 from app.web.api.summary_models import FilterMenus
 from app.web.errors import with_retry_after
+from app.web.route_access import Access, Grant, InPoll, Permission
 from app.world.targets import is_already_removed
 
 SEARCH_CHARS_MAX = 200
@@ -93,7 +95,7 @@ class ListQuery(Query):
 
 def _add_list_routes(api: APIBlueprint, synod: Synod) -> None:
     @api.get("/runs", responses={200: RunList})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_runs(query: ListQuery) -> Response:
         """List the recorded runs, newest first. In a class, a student gets their own, and then the shown ones."""
         filters = RunFilters(**query.model_dump(exclude={"owner", "search"}))
@@ -108,7 +110,7 @@ def _add_list_routes(api: APIBlueprint, synod: Synod) -> None:
         return jsonify(found)
 
     @api.get("/run-filters", responses={200: FilterMenus})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_run_filters() -> Response:
         """List the filters of `/runs`, with their values."""
         return jsonify(menus=filter_menus(synod.runs.database))
@@ -120,7 +122,7 @@ def runs_api(synod: Synod) -> Any:
     _add_list_routes(api, synod)
 
     @api.post("/runs", responses={201: CreatedRun})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE, queues=True)
     def create_run(body: NewRun) -> Response:
         """Create a run, which plays unless `playing` is false."""
         name, text = scenario_of(body)
@@ -130,20 +132,20 @@ def runs_api(synod: Synod) -> Any:
         return make_response(jsonify(meta), 201)
 
     @api.get("/runs/<run>", responses={200: RunMeta})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.ANY)
     def get_run(path: RunPath) -> Response:
         """Get a run."""
         return jsonify(synod.runs.meta(path.run))
 
     @api.delete("/runs/<run>", responses={204: None})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.OWN)
     def delete_sandbox(path: RunPath) -> Response:
         """Delete a run. Its branches stay whole. A student may delete only their own runs."""
         synod.classroom.delete_run(path.run)
         return Response(status=204)
 
     @api.post("/runs/<run>/open", responses={200: RunMeta})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.OWN)
     def open_run(path: RunPath, query: OpenQuery) -> Response:
         """Resume a recorded run. It is rebuilt from its commands and checked against its digests."""
         return jsonify(synod.runs.open_run(path.run, query.wait))
@@ -156,13 +158,13 @@ def branches_api(synod: Synod) -> Any:
     api = blueprint("branches", "Renaming, restarting and branching runs.")
 
     @api.put("/runs/<run>/name", responses={200: RunMeta})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.OWN)
     def rename_run(path: RunPath, body: RunName) -> Response:
         """Rename a run."""
         return jsonify(synod.runs.rename(path.run, body.name.strip()))
 
     @api.post("/runs/<run>/afresh", responses={201: RunMeta})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.COPY, job=NEW_RUN, new_runs=1)
     def begin_afresh(path: RunPath, query: RestartQuery) -> Response:
         """Start a new run with the same cluster and seed. The original run is kept."""
         if not query.replace:
@@ -173,7 +175,7 @@ def branches_api(synod: Synod) -> Any:
         return make_response(jsonify(meta), 201)
 
     @api.post("/runs/<run>/branch", responses={201: BranchedRun})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.COPY, job=NEW_RUN)
     def branch_run(path: RunPath, body: BranchWish) -> Response:
         """Create a run that branches from this one at a log entry, paused there."""
         meta = synod.replays.branch(path.run, body.at_seq, body.detour, body.at_us)
@@ -187,7 +189,7 @@ def actions_api(synod: Synod) -> Any:
     api = blueprint("acts", "Commands, playback and verification.")
 
     @api.post("/runs/<run>/commands", responses={200: IgnoredModel, 201: TakenModel, 409: RefusedModel})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.OWN)
     def take_command(path: RunPath, body: NewCommand) -> Response:
         """Apply a command at the current virtual time. A retry with the same ID gets the same response."""
         try:
@@ -205,14 +207,14 @@ def actions_api(synod: Synod) -> Any:
         return make_response(jsonify(result.plain()), 201)
 
     @api.post("/runs/<run>/pace", responses={200: RunMeta})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.OWN)
     def set_pace(path: RunPath, body: PaceWish) -> Response:
         """Play, pause, change the speed or advance one step."""
         meta = synod.runs.set_pace(path.run, body.playing, body.speed, body.step, body.until)
         return jsonify(synod.runs.wait_for_step(path.run) if body.wait else meta)
 
     @api.post("/runs/<run>/verify", responses={200: Verification})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.OWN, job=VERIFICATION)
     def verify_run(path: RunPath) -> Response:
         """Replay a run in a separate process and compare every log entry."""
         return jsonify(verify(synod.runs, synod.processes, path.run))

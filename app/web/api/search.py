@@ -8,8 +8,9 @@ from typing import Any
 from flask import Response, jsonify, make_response
 
 from app.server.common.errors import RefusedError
+from app.server.jobs.job import NEW_RUN
 from app.server.service import Synod
-from app.web.access import driver_only, reader, watchers
+from app.web.access import reader
 from app.web.api import blueprint
 from app.web.api.models import RunMeta, RunPath
 from app.web.api.search_models import (
@@ -27,6 +28,7 @@ from app.web.api.search_models import (
     SwitchPath,
     TraceList,
 )
+from app.web.route_access import Access, Grant, Permission
 
 SECOND = 1_000_000
 
@@ -36,7 +38,7 @@ def planted_api(synod: Synod) -> Any:
     api = blueprint("planted", "Planted bugs and their counterexamples.")
 
     @api.get("/switches", responses={200: SwitchList})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_switches() -> Response:
         """List the bugs that can be planted, with their sources."""
         from app.experiments.search.counterexamples import switch_rows
@@ -44,13 +46,13 @@ def planted_api(synod: Synod) -> Any:
         return jsonify(switches=switch_rows())
 
     @api.get("/traces", responses={200: TraceList})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_traces() -> Response:
         """List the built-in counterexample for each planted bug."""
         return jsonify(traces=synod.searches.traces())
 
     @api.post("/traces/<switch>/open", responses={201: RunMeta})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE, job=NEW_RUN, new_runs=1)
     def open_trace(path: SwitchPath) -> Response:
         """Create a run from a built-in counterexample, paused at the violation."""
         meta = or_404("trace", path.switch, synod.searches.open_trace)
@@ -64,7 +66,7 @@ def search_api(synod: Synod) -> Any:
     api = blueprint("search", "Searches for fault schedules that violate a check.")
 
     @api.get("/searches", responses={200: SearchList})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_searches() -> Response:
         """List recent searches, newest first. In a class, only the lecturer gets any."""
         processes = synod.processes
@@ -72,7 +74,7 @@ def search_api(synod: Synod) -> Any:
         return jsonify(workers=processes.workers, workers_max=processes.workers_max, searches=reports)
 
     @api.post("/searches", responses={202: SearchModel})
-    @driver_only
+    @Access(Permission.DRIVE)
     def begin_search(body: NewSearch) -> Response:
         """Start a search in worker processes. Poll the search for progress."""
         switch = body.switch or ""
@@ -80,13 +82,13 @@ def search_api(synod: Synod) -> Any:
         return make_response(jsonify(report), 202)
 
     @api.get("/searches/<search>", responses={200: SearchModel})
-    @watchers
+    @Access(Permission.WATCH)
     def get_search(path: SearchPath) -> Response:
         """Get the progress and findings of a search."""
         return jsonify(or_404("search", path.search, synod.searches.report))
 
     @api.delete("/searches/<search>", responses={200: SearchModel})
-    @driver_only
+    @Access(Permission.DRIVE)
     def stop_search(path: SearchPath) -> Response:
         """Stop a search and keep its findings."""
         return jsonify(or_404("search", path.search, synod.searches.cancel))
@@ -99,39 +101,39 @@ def findings_api(synod: Synod) -> Any:
     api = blueprint("findings", "Search findings and what-if runs (futures).")
 
     @api.get("/findings/<finding>", responses={200: FindingModel})
-    @watchers
+    @Access(Permission.WATCH)
     def get_finding(path: FindingPath) -> Response:
         """Get a finding and its steps, in shrunk form if available."""
         return jsonify(or_404("finding", path.finding, synod.searches.finding))
 
     @api.post("/findings/<finding>/open", responses={201: RunMeta})
-    @driver_only
+    @Access(Permission.DRIVE)
     def open_finding(path: FindingPath) -> Response:
         """Create a run from a finding, paused at the violation."""
         meta = or_404("finding", path.finding, synod.searches.open_finding)
         return make_response(jsonify(meta), 201)
 
     @api.post("/runs/<run>/futures", responses={202: FuturesModel})
-    @driver_only
+    @Access(Permission.DRIVE)
     def fan_out(path: RunPath, body: FuturesWish) -> Response:
         """Start many what-if runs from one point in a run, each with a different injected fault."""
         horizon_us = round(body.horizon_s * SECOND)
         return make_response(jsonify(synod.what_if.begin(path.run, body.at_seq, body.count, horizon_us)), 202)
 
     @api.get("/futures/<futures>", responses={200: FuturesModel})
-    @watchers
+    @Access(Permission.WATCH)
     def get_futures(path: FuturesPath) -> Response:
         """Get the results of the what-if runs so far."""
         return jsonify(or_404("futures", path.futures, synod.what_if.report))
 
     @api.delete("/futures/<futures>", responses={200: FuturesModel})
-    @driver_only
+    @Access(Permission.DRIVE)
     def stop_futures(path: FuturesPath) -> Response:
         """Stop what-if runs, and keep those that have finished."""
         return jsonify(or_404("futures", path.futures, synod.what_if.cancel))
 
     @api.post("/futures/<futures>/open", responses={201: RunMeta})
-    @driver_only
+    @Access(Permission.DRIVE)
     def open_future(path: FuturesPath, body: FutureWish) -> Response:
         """Create a run from one what-if result, paused at its end."""
         meta = or_404("future", path.futures, lambda name: synod.what_if.open(name, body.seed))

@@ -9,11 +9,12 @@ from pydantic import BaseModel
 
 from app.history import senders
 from app.server.service import Synod
-from app.web.access import role, run_readers
+from app.web.access import role
 from app.web.api import blueprint
 from app.web.api.history import json_response
 from app.web.api.models import Query, RunPath, Seq
 from app.web.api.structs import model_of
+from app.web.route_access import Access, Grant, InPoll, Permission
 
 if TYPE_CHECKING:
     SentCommand = BaseModel
@@ -39,7 +40,7 @@ def senders_api(synod: Synod) -> Any:
     api = blueprint("senders", "When commands were sent, and by whom.")
 
     @api.get("/runs/<run>/senders", responses={200: SentCommands})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.LIVE)
     def list_senders(path: RunPath, query: SendersQuery) -> Response:
         """List the time of day and the sender of a run's commands. Only the drive role gets the names of students."""
         run, with_names = synod.runs.stored(path.run).run, role() == "drive"

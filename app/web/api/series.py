@@ -11,11 +11,11 @@ from app.formats.spreadsheet import csv_lines
 from app.formats.talk import NAME_MAX, StepChart
 from app.server.common.talk_past import SlideCharts
 from app.server.service import Synod
-from app.web.access import run_readers
 from app.web.api import blueprint
 from app.web.api.history import json_response
 from app.web.api.models import SEQ_MAX, Query, RunPath, Seq
 from app.web.api.structs import model_of
+from app.web.route_access import Access, Grant, InPoll, Permission
 from app.world.report.series import model
 from app.world.report.series.axis import POINTS, SeriesQuery
 
@@ -63,13 +63,13 @@ def series_api(synod: Synod) -> Any:
     api = blueprint("series", "The metrics of a run over time.")
 
     @api.get("/runs/<run>/series", responses={200: SeriesModel})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.LIVE)
     def get_series(path: RunPath, query: SeriesParameters) -> Response:
         """Get metrics over time, with the actions, leaders, outages and lasting faults of their range."""
         return json_response(synod.runs.series(path.run, query.as_query()))
 
     @api.get("/runs/<run>/slide-chart", responses={200: SeriesModel})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.LIVE)
     def get_slide_chart(path: RunPath, query: SlideChartParameters) -> Response:
         """Get the series of a slide's chart. It shows nothing after its moment, and may begin before a talk's recording."""
         runs, chart = synod.runs, StepChart(query.name, query.scope, query.span_us)
@@ -79,7 +79,7 @@ def series_api(synod: Synod) -> Any:
         )
 
     @api.get("/runs/<run>/series.csv", responses={200: {"content": {"text/csv": {}}}})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.LIVE)
     def download_series(path: RunPath, query: SeriesParameters) -> Response:
         """Download metrics over time as CSV, with one row for each point."""
         while not (series := synod.runs.series(path.run, query.as_query())).complete:

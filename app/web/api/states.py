@@ -15,9 +15,9 @@ from app.i18n.validation import validation_message
 from app.scenarios import ScenarioError, load_shipped
 from app.server.common.offload import call_in_thread
 from app.server.service import Synod
-from app.web.access import watchers
 from app.web.api import blueprint
 from app.web.api.models import Strict
+from app.web.route_access import Access, Grant, Permission
 from app.world.initial import reachability, with_initial
 
 EDITOR_REPLICAS_MAX = 9
@@ -100,13 +100,13 @@ def states_api(synod: Synod) -> Any:
     api = blueprint("states", "Initial states of the replicas.")
 
     @api.post("/states", responses={200: StateReport})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ, queues=True)
     def check_state(body: StateRequest) -> Response:
         """Complete an initial state, list the rules that it breaks, and search for a history. Nothing is created."""
         return jsonify(call_in_thread(lambda: _report(body)))
 
     @api.post("/states/text", responses={200: StateReading})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ, queues=True)
     def read_state(body: StateText) -> Response:
         """Read logs as a paper or an exam writes them. Nothing is created."""
         return jsonify(call_in_thread(lambda: _read(body)))

@@ -8,10 +8,11 @@ from flask import Response, jsonify, make_response
 from pydantic import BaseModel, Field
 
 from app.server.experiments.storms import compare_protocols
+from app.server.jobs.job import NEW_RUN
 from app.server.service import Synod
-from app.web.access import driver_only
 from app.web.api import blueprint
 from app.web.api.models import SeedField, Strict
+from app.web.route_access import Access, Grant, Permission
 
 
 class NewStorm(Strict):
@@ -34,7 +35,7 @@ def storms_api(synod: Synod) -> Any:
     api = blueprint("storms", "The same random fault schedule on every log replication protocol.")
 
     @api.post("/storms", responses={201: StormModel})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE, job=NEW_RUN, new_runs=2)
     def begin(body: NewStorm) -> Response:
         """Record one run per protocol with the same cluster, seed and fault schedule, for comparison."""
         return make_response(

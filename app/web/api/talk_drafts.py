@@ -12,12 +12,13 @@ from app.server.common.errors import RefusedError
 from app.server.course.drafts import draft_from, sides_from
 from app.server.service import Synod
 from app.teaching.drafts.sides import Opening
-from app.web.access import role_on, watchers
+from app.web.access import role_on
 from app.web.api import blueprint
 from app.web.api.difference import RunsPath
 from app.web.api.models import RunPath
 from app.web.api.repeat_models import TestedChange
 from app.web.api.talks import StepSides, Talk
+from app.web.route_access import Access, Grant, Permission
 
 
 class DraftQuery(BaseModel):
@@ -62,7 +63,7 @@ def talk_drafts_api(synod: Synod) -> Any:
     api = blueprint("drafts", "A run's story, as captioned steps.")
 
     @api.get("/runs/<run>/draft", responses={200: TalkDraft})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ, queues=True)
     def get_draft(path: RunPath, query: DraftQuery) -> Response:
         """Draft a talk about a run's latest actions, without storing it. Ask again after `run-not-ready`."""
         if query.include_notes and role_on(path.run) != "drive":
@@ -72,7 +73,7 @@ def talk_drafts_api(synod: Synod) -> Any:
         return jsonify(talk=msgspec.to_builtins(draft.talk), shortened=draft.shortened, remedy=remedy)
 
     @api.get("/runs/<run>/sides/<other>", responses={200: DraftSides})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ, queues=True)
     def get_sides(path: RunsPath, query: SidesQuery) -> Response:
         """Return a state of each of two runs, for a talk's comparison step."""
         at_us = query.at_us

@@ -14,10 +14,12 @@ from app.history.ownership import owners_of
 from app.history.talks import StoredTalk
 from app.runs.info import field_of, is_talk
 from app.server.common.errors import RefusedError
+from app.server.jobs.job import NEW_RUN
 from app.server.service import Synod
-from app.web.access import driver_only, reader, role_on, run_readers, watchers
+from app.web.access import reader, role_on
 from app.web.api import blueprint
 from app.web.api.models import RunPath, Strict
+from app.web.route_access import Access, Grant, InPoll, Permission
 
 
 class StepFigure(BaseModel):
@@ -290,13 +292,13 @@ def talks_api(synod: Synod) -> Any:
     api.before_request(_allow_images)
 
     @api.get("/talks", responses={200: TalkList})
-    @watchers
+    @Access(Permission.WATCH, Grant.READ)
     def list_talks() -> Response:
         """List the talks made from runs."""
         return jsonify(talks=_listed(synod))
 
     @api.post("/runs/<run>/talks", responses={201: RunTalk})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.COPY, job=NEW_RUN, new_runs=1)
     def create_talk(path: RunPath, body: NewTalk) -> Response:
         """Make a new talk from a run. Its recording ends at the latest step, and does not depend on that run."""
         run, talk = path.run, body.talk
@@ -306,13 +308,13 @@ def talks_api(synod: Synod) -> Any:
         return make_response(jsonify(_read(synod, synod.talks.create(run, talk).run, True)), 201)
 
     @api.get("/runs/<run>/talk", responses={200: RunTalk})
-    @run_readers
+    @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.ANY)
     def get_talk(path: RunPath, query: TalkQuery) -> Response:
         """Get the talk of a recording, or the one that was saved under the ID of its source run."""
         return jsonify(_read(synod, path.run, query.notes))
 
     @api.put("/runs/<run>/talk", responses={200: RunTalk})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.OWN, queues=True)
     def put_talk(path: RunPath, body: SaveTalk) -> Response:
         """Replace a talk, unless it has changed since `revision`. For a run without one, this makes a recording.
 

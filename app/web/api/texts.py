@@ -14,9 +14,9 @@ from app.server.common.offload import parse_in_thread
 from app.server.files.kinds import FileKind, kind_of
 from app.server.service import Synod
 from app.vocabulary.errors import SynodError
-from app.web.access import driver_only
 from app.web.api import blueprint
 from app.web.api.trace import DECOMPRESSED_MAX
+from app.web.route_access import Access, Grant, Permission
 
 
 class FileNotTextError(SynodError):
@@ -36,7 +36,7 @@ def texts_api(synod: Synod) -> Any:
     api = blueprint("texts", "Decoding of uploaded text files.")
 
     @api.post("/texts", responses={200: {"content": {"text/plain": {}}}})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.READ, queues=True)
     def read_text() -> Response:
         """Convert the file in the request body to UTF-8 text, decompressing it and detecting its encoding."""
         request.max_content_length = FILE_BYTES_MAX
@@ -48,7 +48,7 @@ def texts_api(synod: Synod) -> Any:
         return Response(text, mimetype="text/plain")
 
     @api.post("/texts/kind", responses={200: TextKind})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.READ, queues=True)
     def recognise_text() -> Response:
         """Recognise the UTF-8 text in the request body as a saved run, manifest, scenario, trace or cluster export."""
         request.max_content_length = FILE_BYTES_MAX

@@ -13,11 +13,12 @@ from app.scenarios.trace import NodeRow, Trace, TraceError, TraceScaling, read_n
 from app.server.common.errors import RefusedError, refused_dict
 from app.server.common.offload import parse_in_thread
 from app.server.common.scenario_text import text_of
+from app.server.jobs.job import IMPORT
 from app.server.service import Synod
 from app.vocabulary.base import Refused
-from app.web.access import driver_only
 from app.web.api import blueprint
 from app.web.api.models import RefusedModel, TraceCommand, TraceForm, TraceRun
+from app.web.route_access import Access, Grant, Permission
 from app.world.registry import plain_command
 
 DECOMPRESSED_MAX = 8_000_000
@@ -29,7 +30,7 @@ def trace_api(synod: Synod) -> Any:
     api = blueprint("trace", "Production traces.")
 
     @api.post("/trace", responses={200: TraceCommand, 201: TraceRun, 409: RefusedModel})
-    @driver_only
+    @Access(Permission.DRIVE, Grant.CREATE, job=IMPORT, new_runs=1)
     def replay_trace(form: TraceForm) -> Response:
         """Start a run on a trace's nodes and replay its pods. Without a nodes file, return the replay command instead."""
         cluster = load_shipped(form.scenario)
