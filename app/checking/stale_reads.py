@@ -11,6 +11,7 @@ from typing import Any
 
 from app.checking.verdict import INVALID, Verdict, forget_oldest, not_checked
 from app.vocabulary.ids import NodeId
+from app.vocabulary.reads import LOCAL_READ
 
 KEEP = 8192
 VERSIONS_MAX = 256
@@ -58,7 +59,7 @@ class StaleReads:
         return []
 
     def _on_invoked(self, seq: int, event: Any) -> list[Verdict]:
-        if event.op[0] == "get-as-is":
+        if event.op[0] == LOCAL_READ:
             seen = self._seen.get(event.client, (0, seq))
             self._open_reads[(event.session, event.number)] = (seen, str(event.op[1]))
         return forget_oldest(self._open_reads, KEEP, CHECK, seq, "operations")

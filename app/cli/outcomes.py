@@ -10,10 +10,10 @@ from typing import Any
 from app.cli.client import Server
 from app.cli.failures import FailureError
 from app.cli.key_value import OPERATION_TAGS
+from app.vocabulary.durations import REPORT_WAIT_S
 
 Entry = dict[str, Any]
 POLL_S = 0.1
-SUMMARY_WAIT_S = 30
 ENDING_TYPES = {
     **dict.fromkeys(OPERATION_TAGS, "operation-invoked,operation-ended,operations-abandoned"),
     "add-replica": "configuration-chosen",
@@ -61,7 +61,7 @@ def wait_for_ending(
 
 def outcome_sentence(server: Server, run_path: str, seq: int) -> str:
     """Return what became of the command at entry `seq`, or "" if the report lacks it or is not ready in time."""
-    deadline_s = time.monotonic() + SUMMARY_WAIT_S
+    deadline_s = time.monotonic() + REPORT_WAIT_S
     # Each request reads more of a long log.
     while not (summary := server.request("GET", f"{run_path}/summary"))["complete"]:
         if time.monotonic() >= deadline_s:

@@ -10,6 +10,7 @@ import msgspec
 from app.vocabulary.base import Changes, Event, Label, Operation
 from app.vocabulary.checksum import Table, new_changes
 from app.vocabulary.ids import NodeId
+from app.vocabulary.reads import LOCAL_READ
 from app.vocabulary.replicated import Outcome, Request
 
 LENGTH_MAX = 4_096
@@ -30,7 +31,7 @@ class Get(Operation, frozen=True, tag="get"):
         return ("get", self.key)
 
 
-class GetAsIs(Operation, frozen=True, tag="get-as-is"):
+class GetAsIs(Operation, frozen=True, tag=LOCAL_READ):
     """Read a key from the local state of `replica`, which may be stale.
 
     after: the replica must have applied this slot, so that reads stay monotonic when a client changes replicas.
@@ -43,7 +44,7 @@ class GetAsIs(Operation, frozen=True, tag="get-as-is"):
     after: int = 0
 
     def label(self) -> Label:
-        return ("get-as-is", self.key, self.replica)
+        return (LOCAL_READ, self.key, self.replica)
 
 
 class Put(Operation, frozen=True, tag="put"):

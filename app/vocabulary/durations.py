@@ -7,6 +7,8 @@ import re
 from app.i18n import translate
 
 DURATION_US_MAX = 30 * 24 * 3_600_000_000
+REPORT_WAIT_S = 30
+"""How long a client or a download waits for the server to read a long log, for its report or a series."""
 _UNITS = {"us": 1, "ms": 1_000, "s": 1_000_000, "m": 60_000_000, "min": 60_000_000, "h": 3_600_000_000}
 _NUMBER = r"([0-9]{1,15})(?:\.([0-9]{1,6}))?"
 _PART = re.compile(rf"{_NUMBER}\s*(us|ms|s|min|m|h)\s*")

@@ -85,6 +85,7 @@ def test_generated_typescript_models_are_current(client: FlaskClient) -> None:
     assert written == generate.rest_ts(client.get("/api/docs/openapi.json").get_json()), (
         "run `python -m app.generate`"
     )
+    assert generate.CONSTANTS_TS.read_text("utf-8") == generate.constants_ts(), "run `python -m app.generate`"
 
 
 def walk(node: Any) -> Iterator[dict[str, Any]]:

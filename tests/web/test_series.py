@@ -2,6 +2,7 @@
 
 import csv
 import io
+from types import SimpleNamespace
 
 import pytest
 from msgspec.json import decode, encode
@@ -9,6 +10,7 @@ from msgspec.json import decode, encode
 import synod
 
 METRICS = ("writes", "write-p99", "led", "sent.s1")
+UNFINISHED = SimpleNamespace(complete=False)
 
 
 def test_rest_csv_and_python_agree(client, run):
@@ -23,6 +25,13 @@ def test_rest_csv_and_python_agree(client, run):
     assert [
         {name: float(cell) if cell else None for name, cell in row.items()} for row in rows
     ] == series.rows()
+
+
+def test_download_ends_if_the_log_is_not_read_in_time(client, run, monkeypatch):
+    monkeypatch.setattr("app.web.api.series.REPORT_WAIT_S", 0)
+    monkeypatch.setattr(client.application.extensions["synod"].runs, "series", lambda *_: UNFINISHED)
+    response = client.get(f"/api/v1/runs/{run}/series.csv")
+    assert (response.status_code, response.json["error"]["code"]) == (409, "run-not-ready")
 
 
 @pytest.mark.parametrize(

@@ -12,6 +12,7 @@ from app.checking.health.links import Links
 from app.checking.health.model import running
 from app.checking.health.tracker import TRACKED_TAGS, StateTracker
 from app.vocabulary.ids import NodeId
+from app.vocabulary.reads import LOCAL_READ
 
 RESPONSE_TAGS = (
     *TRACKED_TAGS,
@@ -109,7 +110,7 @@ class Responses(Struct):
         if tag == "operation-invoked":
             self._busy[event.client] = event.busy
             via = self._next_via.pop(event.client, "")
-            if event.op[0] != "get-as-is":
+            if event.op[0] != LOCAL_READ:
                 self._open.setdefault(event.client, {})[event.session] = (now_us, self.led_us(now_us), via)
         elif tag == "operation-ended":
             self._on_ended(event, now_us)

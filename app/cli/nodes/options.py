@@ -23,7 +23,6 @@ if TYPE_CHECKING:
     from app.nodes.harness.options import TestOptions
 
 TOPOLOGIES = ("grid", "line", "total", "tree", "tree2", "tree3", "tree4")
-NEMESIS_ALIASES = {"crash": "kill"}
 NOT_REPEATED = ("test_count", "seeds", "first_seed", "workers", "as_json", "open_page", "output", "arguments")
 """The parameters that the command which reproduces a test leaves out."""
 
@@ -166,7 +165,7 @@ def _locate(program: str) -> str:
 
 
 def _names(option: str, text: str, choices: tuple[str, ...]) -> tuple[str, ...]:
-    names = tuple(dict.fromkeys(NEMESIS_ALIASES.get(name, name) for name in re.findall(r"[^,\s]+", text)))
+    names = tuple(dict.fromkeys(re.findall(r"[^,\s]+", text)))
     for name in names:
         if name not in choices:
             raise CliError(

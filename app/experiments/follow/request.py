@@ -9,10 +9,9 @@ from app.experiments.follow.messages import plain
 from app.experiments.follow.story import Progress, Sent
 from app.vocabulary.base import Entry, Label
 from app.vocabulary.events import NodeKilled
+from app.vocabulary.reads import KEY_READS
 from app.vocabulary.replicated import ClientReply, ClientRequest, Value
 from app.world.world import World
-
-_READS = "get", "get-as-is"
 
 
 class RequestStory(ElectionStory):
@@ -82,7 +81,7 @@ class RequestStory(ElectionStory):
             self._ended.add((event.session, event.number))
         if (event.session, event.number) != self._request:
             return
-        is_read, reply = self._op[0] in _READS, self.request_before(entry)
+        is_read, reply = self._op[0] in KEY_READS, self.request_before(entry)
         if event.status == "ok" and is_read:
             is_local = isinstance(event.result, dict)
             result = plain(event.result["value"] if is_local else event.result)

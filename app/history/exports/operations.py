@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from app.history.exports.base import EntryDict, OpenRows, Row
+from app.vocabulary.reads import LOCAL_READ
 
 COLUMNS = (
     "client", "session", "number", "operation", "key", "expected", "value", "begun_us", "ended_us", "status", "result",
@@ -12,7 +13,7 @@ COLUMNS = (
 TAGS = ("operation-invoked", "operation-ended", "node-killed")
 VALUES = {
     "get": ("key",),
-    "get-as-is": ("key", "value"),
+    LOCAL_READ: ("key", "value"),
     "put": ("key", "value"),
     "cas": ("key", "expected", "value"),
     "del": ("key",),

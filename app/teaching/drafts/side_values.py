@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from app.formats.talk import ReplicaValue, SideState
 from app.vocabulary.base import ClusterState
+from app.vocabulary.reads import LOCAL_READ
 
 WRITE_MAX = 24
 """A longer write does not fit in the row."""
@@ -19,7 +20,7 @@ def with_values(sides: Sequence[SideState], states: Sequence[ClusterState]) -> l
     events = [entry[3] for side in sides for entry in side.operations]
     forged_slots = [event[2] for event in events if event[0] == "vote-cast"]
     operations = [event[4] for event in events if event[0] == "operation-invoked"]
-    locally_read_keys = [operation[1] for operation in operations if operation[0] == "get-as-is"]
+    locally_read_keys = [operation[1] for operation in operations if operation[0] == LOCAL_READ]
     slot = forged_slots[-1] if forged_slots else 0
     if slot:
         rows = [_slot_values(state, slot) for state in states]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from typing import TYPE_CHECKING, Any
 
 from flask import Response
@@ -9,8 +10,10 @@ from pydantic import BaseModel, Field
 
 from app.formats.spreadsheet import csv_lines
 from app.formats.talk import NAME_MAX, StepChart
+from app.server.common.errors import RunNotReadyError
 from app.server.common.talk_past import SlideCharts
 from app.server.service import Synod
+from app.vocabulary.durations import REPORT_WAIT_S
 from app.web.api import blueprint
 from app.web.api.history import json_response
 from app.web.api.models import SEQ_MAX, Query, RunPath, Seq
@@ -82,8 +85,10 @@ def series_api(synod: Synod) -> Any:
     @Access(Permission.READ_RUN, Grant.READ, poll=InPoll.LIVE)
     def download_series(path: RunPath, query: SeriesParameters) -> Response:
         """Download metrics over time as CSV, with one row for each point."""
+        deadline_s = time.monotonic() + REPORT_WAIT_S
         while not (series := synod.runs.series(path.run, query.as_query())).complete:
-            continue
+            if time.monotonic() >= deadline_s:
+                raise RunNotReadyError(path.run)
         text = "".join(csv_lines(["from_s", "to_s", *series.metrics], series.rows()))
         headers = {"Content-Disposition": f'attachment; filename="{path.run}-series.csv"'}
         return Response(text, mimetype="text/csv", headers=headers)

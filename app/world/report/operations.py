@@ -10,6 +10,8 @@ from typing import Any
 
 from msgspec import Struct
 
+from app.vocabulary.reads import LOCAL_READ
+
 VALUE_CHARS_MAX = 40
 Conclusion = tuple[str, str, dict[str, Any]]
 """The verdict and the reason of an `Outcome`, and the details that the reason needs."""
@@ -105,7 +107,7 @@ def conclude_read(read: Operation) -> Conclusion:
     verdict = "read" if "result" in read.result else "read-nothing"
     if "latest" in read.result:
         return verdict, "stale", {}
-    return verdict, "local" if read.label[0] == "get-as-is" else "answered", {}
+    return verdict, "local" if read.label[0] == LOCAL_READ else "answered", {}
 
 
 def conclude_write(write: Operation, applied_slot: int) -> Conclusion:
@@ -169,7 +171,7 @@ def _why_replaced(write: Operation) -> tuple[str, dict[str, Any]]:
 def _why_not_stored(operation: Operation) -> tuple[str, dict[str, Any]]:
     if not operation.label:
         return "never-sent", {}
-    miss = None if operation.receiver or operation.label[0] == "get-as-is" else operation.miss
+    miss = None if operation.receiver or operation.label[0] == LOCAL_READ else operation.miss
     # An outage does not explain a request that the network lost.
     if operation.obstacle and not (miss and miss.how in ("cut", "lost")):
         return operation.obstacle, {}
@@ -179,4 +181,4 @@ def _why_not_stored(operation: Operation) -> tuple[str, dict[str, Any]]:
         return "dropped" if operation.is_write else "unanswered", {"leader": operation.receiver}
     if miss:
         return "missed", {"replica": miss.replica, "how": miss.how}
-    return "unanswered-locally" if operation.label[0] == "get-as-is" else "not-delivered", {}
+    return "unanswered-locally" if operation.label[0] == LOCAL_READ else "not-delivered", {}

@@ -1,4 +1,5 @@
 /** Names a log entry in a few characters, such as `x=2` or `A on c1`, and tells the user's entries from the background. Pure. */
+import { READS } from '../contract/constants.gen';
 import { formatLabel, formatMessage, has, type FieldsOf } from '../i18n';
 import { isBackgroundKey, isLoadKey } from './background';
 import { isBackgroundPod } from './pod_colours';
@@ -15,9 +16,7 @@ const widthOf = (text: string): number =>
 
 const WRITES: ReadonlySet<unknown> = new Set(['put', 'cas', 'del', 'append']);
 /** The other commands that only a user gives. */
-const REQUESTS: ReadonlySet<unknown> = new Set(
-  'get get-as-is range txn command propose reconfigure'.split(' '),
-);
+const REQUESTS: ReadonlySet<unknown> = new Set([...READS, 'txn', 'command', 'propose', 'reconfigure']);
 
 /** Return whether a command is a request of the user or places one of their pods. The traffic and Kubernetes issue the rest. */
 export function isUserCommand(state: Entities, label: unknown): boolean {

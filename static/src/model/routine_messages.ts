@@ -1,4 +1,5 @@
 /** Tells the messages of the user's actions, of elections and of failures from the background. Pure. */
+import { LOCAL_READ } from '../contract/constants.gen';
 import type { MessageEntity } from '../contract/entities.gen';
 import { isTrafficOn } from './background';
 import { isNoOp, isUserCommand, isUserEntry } from './entry_label';
@@ -50,7 +51,7 @@ function isNotable(
   const [code, slot, last = slot] = label;
   if (kind === 'client-request') {
     // A request to another replica is part of the search for the leader.
-    const isServed = standingOf(state, dst) !== '' || slot === 'get-as-is';
+    const isServed = standingOf(state, dst) !== '' || slot === LOCAL_READ;
     return isServed && isUserCommand(state, label.slice(1));
   }
   if (kind === 'client-reply') return slot !== 'redirect' && answersUser(state, message);

@@ -3,6 +3,7 @@
  *
  * The number of entries is also capped, so that a fast run costs no more than a slow one.
  */
+import { READS } from '../contract/constants.gen';
 import type { WireEntry } from '../history/types';
 import { FIELDS } from '../contract/events.gen';
 import { stepOf } from './message_styles';
@@ -239,7 +240,6 @@ interface Log {
 const SLOTS_BEHIND = 300;
 /** How long after a commit the reply of a distant replica can take. */
 const SLOWEST_REPLY_US = 300_000;
-const READS: ReadonlySet<unknown> = new Set(['get', 'get-as-is', 'range']);
 
 /** The messages for one entry. Those after `untilUs` repair a lagging replica, and are not part of the commit. */
 interface Replication {
@@ -358,7 +358,7 @@ export class SlidingWindow {
     if (tag === 'message-sent') this.#send(entry);
     else if (tag === 'value-chosen') this.#commit(entry);
     else if (tag === 'operation-invoked')
-      this.#reading.set(valueAt(entry[3], AT.invokedBy), READS.has(list(valueAt(entry[3], AT.op))[0]));
+      this.#reading.set(valueAt(entry[3], AT.invokedBy), READS.includes(list(valueAt(entry[3], AT.op))[0]));
     else if (tag === 'operation-ended') this.#end(entry);
     else if (tag === 'value-applied') this.#apply(entry);
     else if (GIVEN_UP_AT.has(tag)) this.#counted.push(entry);

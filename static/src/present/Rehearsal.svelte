@@ -3,11 +3,12 @@
 The editor while its live slide runs on a detour. Each command that the run accepts becomes a prepared action of the slide.
 -->
 <script lang="ts">
+  import { ACTIONS_MAX } from '../contract/constants.gen';
   import { onMount, untrack, type Snippet } from 'svelte';
   import { ui } from '../i18n';
   import { useApp, type Accepted } from '../page/app.svelte';
   import { keys } from '../page/keys.svelte';
-  import { ACTIONS_MAX, whyNotPrepared } from '../talks/actions';
+  import { whyNotPrepared } from '../talks/actions';
   import { editor } from '../talks/editor.svelte';
   import { actionsOf, liveSlide } from '../talks/player/live.svelte';
   import { slideText } from '../talks/slide';

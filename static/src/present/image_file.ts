@@ -1,10 +1,11 @@
-/** Turns a user's file into the picture of a slide. The server's limits are in app/formats/images.py. */
+/** Turns a user's file into the picture of a slide. */
+import { IMAGE_BYTES_MAX, IMAGES_BYTES_MAX } from '../contract/constants.gen';
 import type { Talk } from '../contract/rest.gen';
 import { slideText } from '../talks/slide';
 
 export const IMAGE_TYPES = ['image/png', 'image/jpeg', 'image/webp'];
 const MB = 1_000_000;
-const [FILE_MB_MAX, IMAGE_MB_MAX, TALK_MB_MAX] = [20, 1, 8];
+const FILE_MB_MAX = 20;
 /** A picture is never shown wider than a projector. */
 const SIDE_MAX_PX = 1_920;
 const LOSSLESS_BYTES_MAX = 300_000;
@@ -42,9 +43,9 @@ export async function readImage(file: File): Promise<string> {
   if (lossless && bytesOf(lossless) <= LOSSLESS_BYTES_MAX) return lossless;
   for (const [format, quality] of LOSSY) {
     const url = canvas.toDataURL(format, quality);
-    if (url.startsWith(`data:${format}`) && bytesOf(url) <= IMAGE_MB_MAX * MB) return url;
+    if (url.startsWith(`data:${format}`) && bytesOf(url) <= IMAGE_BYTES_MAX) return url;
   }
-  throw new Error(slideText('image-detailed', { name, most: IMAGE_MB_MAX }));
+  throw new Error(slideText('image-detailed', { name, most: IMAGE_BYTES_MAX / MB }));
 }
 
 /** Throw a user-facing Error unless a talk has room for another picture, in place of that of the step at `replaced`. */
@@ -54,5 +55,5 @@ export function requireRoom(talk: Talk, url: string, replaced: number): void {
   );
   const urls = [...ids].map((id) => talk.images![id]!);
   const total = [...urls, url].reduce((sum, one) => sum + bytesOf(one), 0);
-  if (total > TALK_MB_MAX * MB) throw new Error(slideText('images-full', { most: TALK_MB_MAX }));
+  if (total > IMAGES_BYTES_MAX) throw new Error(slideText('images-full', { most: IMAGES_BYTES_MAX / MB }));
 }

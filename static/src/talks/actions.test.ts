@@ -1,6 +1,7 @@
+import { ACTIONS_MAX } from '../contract/constants.gen';
 import { expect, test } from 'vitest';
 import { batch } from '../wire/batch';
-import { actionLabel, ACTIONS_MAX, whyNotPrepared } from './actions';
+import { actionLabel, whyNotPrepared } from './actions';
 
 const kill = (node: string) => ({ type: 'kill-node', node });
 const manifest = (object: object) => ({ type: 'submit-manifest', manifest: JSON.stringify([object]) });

@@ -1,4 +1,5 @@
 /** Names the prepared actions of a live slide, and decides which commands can become one. Pure. */
+import { ACTION_BYTES_MAX, ACTIONS_MAX } from '../contract/constants.gen';
 import { listText } from '../i18n';
 import { commandLabel } from '../model/command_buttons';
 import { shorten } from '../model/program_log';
@@ -6,8 +7,6 @@ import { unbatch } from '../wire/batch';
 import type { Command } from '../wire/socket';
 import { slideText } from './slide';
 
-/** The server's limits, from app/formats/talk.py. */
-export const [ACTIONS_MAX, ACTION_BYTES_MAX] = [6, 20_000];
 const LABEL_MAX = 60;
 
 const partLabel = (part: Command): string =>

@@ -4,6 +4,7 @@ What became of one write in each of two runs. It replaces the verdict when a com
 -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
+  import { REPORT_WAIT_S } from '../contract/constants.gen';
   import type { RunSummary } from '../contract/rest.gen';
   import { ui } from '../i18n';
   import { compareText } from '../page/repeat';
@@ -13,13 +14,13 @@ What became of one write in each of two runs. It replaces the verdict when a com
 
   const { runs, seq }: { runs: readonly string[]; seq: number } = $props();
 
-  const [POLL_MS, PATIENCE_MS] = [100, 30_000];
+  const POLL_MS = 100;
   let isShown = true;
   onDestroy(() => (isShown = false));
 
   /** Each request reads more of a long log. */
   async function summaryOf(run: string, query = ''): Promise<RunSummary> {
-    const deadlineMs = Date.now() + PATIENCE_MS;
+    const deadlineMs = Date.now() + REPORT_WAIT_S * 1000;
     const summary = await poll(
       () => getJson<RunSummary>(`${runPath(run)}/summary${query}`),
       ({ complete }) => complete,

@@ -11,6 +11,7 @@ from app.consensus.events import ValueApplied, ValueChosen
 from app.consensus.log_events import LeaderElected, LeaderReady
 from app.vocabulary.base import ClusterState, Fields
 from app.vocabulary.events import CommandTaken, MessageDelivered, MessageSent
+from app.vocabulary.reads import LOCAL_READ
 from app.world.registry import EVENTS
 from app.world.report.causes import remember
 from app.world.report.context import OUTCOMES_MAX, Context
@@ -270,7 +271,7 @@ class OperationOutcomes(Detector):
             self.wake_at(context, context.now_us + 1)
 
     def _end(self, context: Context, seq: int, operation: Operation) -> None:
-        if operation.response not in _TOLD and operation.label[:1] != ["get-as-is"]:
+        if operation.response not in _TOLD and operation.label[:1] != [LOCAL_READ]:
             operation.obstacle = next(filter(context.ongoing, ("no-quorum", "no-leader")), "")
         if outcome := context.outcomes.get(seq):
             context.revise(outcome, moment_seq=context.seq)
@@ -325,7 +326,7 @@ def _response(context: Context, event: OperationEnded) -> str:
 def _result(context: Context, event: OperationEnded, kind: str) -> Fields:
     """Return the value that a client got, and the one that a stale read missed."""
     result, details = event.result, {}
-    if isinstance(result, dict) and kind == "get-as-is":
+    if isinstance(result, dict) and kind == LOCAL_READ:
         result = result["value"]
         for episode in filter(None, context.episodes.changed.values()):
             if episode.kind == "stale-read" and episode.details.get("session") == event.session:

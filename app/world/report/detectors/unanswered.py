@@ -17,6 +17,7 @@ from app.consensus.client import (
 )
 from app.vocabulary.events import NodePaused, NodeResumed
 from app.vocabulary.ids import SECOND
+from app.vocabulary.reads import LOCAL_READ
 from app.world.report.causes import remember
 from app.world.report.context import NEVER, Context
 from app.world.report.detector import Detector, on
@@ -50,9 +51,9 @@ class Unanswered(Detector):
         action = context.causes.of_entry(context.cause)
         if action and (target := action.arguments.get("replica") or action.arguments.get("via")):
             cause = context.separation(event.client, target)
-            if cause is None and event.op[0] != "get-as-is":
+            if cause is None and event.op[0] != LOCAL_READ:
                 cause = context.separation(target, context.leader)
-            if cause or event.op[0] == "get-as-is" or context.leader not in ("", target):
+            if cause or event.op[0] == LOCAL_READ or context.leader not in ("", target):
                 remember(self.targets, event.session, (target, cause))
 
     @on("operation-ended")

@@ -14,6 +14,7 @@ from app.vocabulary.base import ClusterState, Entry
 from app.vocabulary.events import MessageDelivered, MessageDropped, MessageHeld, MessageRefused, MessageSent
 from app.vocabulary.ids import SECOND
 from app.vocabulary.load_balance import imbalance_milli, jain_milli
+from app.vocabulary.reads import READS
 from app.world.report.context import Context, FaultsChanged
 from app.world.report.detector import Detector, on
 from app.world.report.inventory import PodChanged
@@ -21,7 +22,6 @@ from app.world.report.latencies import Latencies
 from app.world.report.series.points import MINUTE, Minute, Point
 from app.world.services.protocol import RequestEnded
 
-_READS = ("get", "get-as-is", "range")
 _LASTING = ("fault", "partition", "cut", "paused")
 """The kinds of `Problem` that are shaded. A node that is down has a mark, and the outage that it causes."""
 
@@ -134,7 +134,7 @@ class Recorder(Detector):
     @on("operation-invoked")
     def on_invoked(self, context: Context, event: OperationInvoked) -> None:
         self.busy[event.client] = event.busy
-        self.reading.setdefault(event.client, {})[event.session] = event.op[0] in _READS
+        self.reading.setdefault(event.client, {})[event.session] = event.op[0] in READS
 
     @on("operation-ended")
     def on_ended(self, context: Context, event: OperationEnded) -> None:

@@ -1,4 +1,5 @@
 /** What each key-value client is doing for the user: waiting for a response and why, or the last response that it received. Pure. */
+import { KEY_READS, LOCAL_READ } from '../../contract/constants.gen';
 import { fieldsOf } from '../../history/entry';
 import type { WireEntry } from '../../history/types';
 import { formatLabel, formatMessage, formatValue, ui } from '../../i18n';
@@ -28,11 +29,11 @@ const RESPONSE_US = 700_000;
 /** A longer key would leave no room for the value that was read. */
 const KEY_MAX = 9;
 
-export const isRead = ([code]: readonly unknown[]): boolean => code === 'get' || code === 'get-as-is';
+export const isRead = ([code]: readonly unknown[]): boolean => KEY_READS.includes(code);
 
 /** A local read returns a record, which contains the value. */
 export const valueRead = ([code]: readonly unknown[], result: unknown): unknown =>
-  code === 'get-as-is' ? record(result).value : result;
+  code === LOCAL_READ ? record(result).value : result;
 
 export function operationText(operation: readonly unknown[]): string {
   const [code, key, value] = operation;
@@ -124,7 +125,7 @@ function activityOf(
   if (!ended || !invoked || operation.length === 0) return { state: 'idle', text: '' };
   return {
     ...responseOf(operation, ended[3][4], ended[3][5]),
-    isRelevant: isFresh || operation[0] === 'get-as-is',
+    isRelevant: isFresh || operation[0] === LOCAL_READ,
     latencyUs: number(fieldsOf(ended[3]).latency_us),
     ended,
   };

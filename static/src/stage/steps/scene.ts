@@ -1,4 +1,5 @@
 /** Words the steps of a followed subject and the rules that the nodes applied. Pure. */
+import { KEY_READS } from '../../contract/constants.gen';
 import type { AppliedRuleModel, FollowedModel, FollowedStep, RuleLineModel } from '../../contract/rest.gen';
 import {
   ballotText,
@@ -60,7 +61,7 @@ function valueName(state: Entities, commands: readonly unknown[], show = short):
   const [code, key, value] = list(commands[0]);
   if (code === 'leader-started') return formatMessage('follow', 'rival-entry');
   if (code === 'propose') return show(valueText(commands));
-  if ((code === 'get' || code === 'get-as-is') && commands.length === 1)
+  if (KEY_READS.includes(code) && commands.length === 1)
     return follow('read-of', { key: show(key) });
   return code === 'put' && commands.length === 1
     ? `${show(key)}=${show(value)}`

@@ -1,3 +1,4 @@
+import { READS } from '../../../contract/constants.gen';
 import { duration } from '../../../geometry/time_text';
 import { formatLabel, refusalText, ui } from '../../../i18n';
 import { resultText } from '../../../model/responses';
@@ -10,7 +11,7 @@ export function requestText(operation: Operation): string {
 }
 
 /** Operations whose results are worth displaying. */
-const READS = new Set(['get', 'get-as-is', 'range', 'append', 'del']);
+const RETURN_VALUES = new Set([...READS, 'append', 'del']);
 
 /** Format an operation's result: the value read, "done", "found a", or that it is unknown. */
 export function responseText(operation: Operation, outcome: Outcome = outcomeOf(operation)): string {
@@ -20,7 +21,7 @@ export function responseText(operation: Operation, outcome: Outcome = outcomeOf(
   if (operation.status === 'refused' && typeof operation.result === 'object')
     return refusalText(operation.result ?? {});
   if (outcome === 'failed') return ui('op-failed', { result });
-  if (READS.has(String(operation.op[0]))) return result === '' ? ui('op-nothing') : result;
+  if (RETURN_VALUES.has(String(operation.op[0]))) return result === '' ? ui('op-nothing') : result;
   return ui('op-ok');
 }
 

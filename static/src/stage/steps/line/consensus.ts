@@ -1,4 +1,5 @@
 /** The step line of the storage nodes: one write, read, placement or election. Pure. */
+import { READS } from '../../../contract/constants.gen';
 import { textWidth } from '../../../geometry/label_width';
 import type { Timeline } from '../../../history/timeline';
 import { leaderOf, viableCampaign, viableCandidates, winnersOf } from '../../../model/health/leaders';
@@ -12,7 +13,7 @@ import { follow } from '../wording';
 import { usersSubmission } from './jobs';
 import { lineText, LINGER_US, withOutcome, type Line } from './line';
 import { progressOf } from './progress';
-import { READS, recentProposals, type Proposal, type Proposals } from './proposals';
+import { recentProposals, type Proposal, type Proposals } from './proposals';
 
 /** A winner keeps the line for this long, whatever else has begun: its followers are still learning. */
 const WINNER_US = 2_000_000;

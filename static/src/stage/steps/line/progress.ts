@@ -1,4 +1,5 @@
 /** How far a write or an election has come, and the sentence about its current step. Pure. */
+import { LOCAL_READ, READS } from '../../../contract/constants.gen';
 import { compareBallots, type FieldsOf } from '../../../i18n';
 import { entryLabel } from '../../../model/entry_label';
 import { claimsOf, leaderOf, membersOf, winnersOf } from '../../../model/health/leaders';
@@ -8,7 +9,7 @@ import { byName, isUp, type Entities } from '../../../model/state';
 import { follow, worded } from '../wording';
 import { failed, lineText, missingQuorum, moving, namesText, normal, skipped, stuck } from './line';
 import { withoutLeader, type Progress } from './line';
-import { ownerOf, READS, type Proposal } from './proposals';
+import { ownerOf, type Proposal } from './proposals';
 
 export interface Context {
   state: Entities;
@@ -199,7 +200,7 @@ function requestProgress(context: Context, proposal: Proposal, leaders: string[]
 function operationProgress(context: Context, proposal: Proposal): Progress {
   const { state, value } = context;
   const { node, outcome, slots } = proposal;
-  if (outcome === 'local' || proposal.operation[0] === 'get-as-is') return skipped(0, lineText('local'));
+  if (outcome === 'local' || proposal.operation[0] === LOCAL_READ) return skipped(0, lineText('local'));
   const copies = openCopies(state, proposal);
   const gaveUp = () => follow('gave-up', { node, value, read: READS.includes(proposal.operation[0]) });
   if (outcome === 'abandoned' && slots.size > 0 && copies.length === 0) return failed(ACCEPT, gaveUp());

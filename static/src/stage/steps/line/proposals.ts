@@ -44,7 +44,6 @@ export interface Proposal extends Span {
   outcome?: 'answered' | 'rejected' | 'local' | 'abandoned';
 }
 
-export const READS: readonly unknown[] = ['get', 'get-as-is', 'range'];
 const KIND_AT = fieldAt('message-sent', 'kind');
 const LABEL_AT = fieldAt('message-sent', 'label');
 const VALUE_AT = fieldAt('vote-cast', 'value');
