@@ -52,16 +52,11 @@ $(CHECKS):
 
 # Several of these targets, as in `make check test`, run as one queue.
 # RESUME=1 continues their last run. MAXFAIL=0 does not stop after five failed tests.
-CHANGED :=
 .PHONY: stages
 stages:
 	@since=$$(date +%s); $(MAKE) --silent dev; \
 	exec $(PY) .ci/stages.py --since $$since $(if $(filter-out 0,$(RESUME)),--resume) $(addprefix --maxfail=,$(MAXFAIL)) \
-		$(addprefix --target=,$(filter $(CHECKS),$(MAKECMDGOALS))) $(addprefix --shard=,$(SHARD)) $(CHANGED) $(STAGES)
-
-.PHONY: test-changed
-test-changed:  ## Run test-slow without the tests that your changes cannot affect (BASE=COMMIT; default: the upstream branch)
-	@$(MAKE) test-slow CHANGED='--changed="$(BASE)"'
+		$(addprefix --target=,$(filter $(CHECKS),$(MAKECMDGOALS))) $(addprefix --shard=,$(SHARD)) $(STAGES)
 
 .PHONY: test-tools
 test-tools:  ## Install the browsers and PostgreSQL for test-slow, with apt

@@ -4,7 +4,6 @@ A failed stage does not stop the others. Its output is printed; the output of ev
 The processes that a stage starts are terminated when it ends, or when this program is interrupted.
 Arguments select stages, along with their prerequisites. The Makefile or `uv run --group test` creates .venv first.
 `--resume` continues the last run of these stages: first the tests that failed, then whatever has not passed yet.
-`--changed` skips the stages and test modules that the changed paths do not select (see changed.py).
 `--shard` runs one of the parts of `make test-seeds`.
 """
 
@@ -219,7 +218,6 @@ def argument_parser() -> argparse.ArgumentParser:
     parser.add_argument(
         "--maxfail", type=int, default=5, help="failures that end a pytest stage; 0: no limit"
     )
-    parser.add_argument("--changed", metavar="BASE", help='compare with this commit; "": the upstream branch')
     parser.add_argument("--shard", type=int, choices=SHARDS, help="run only this part of the seeds")
     parser.add_argument("names", nargs="*", metavar="STAGE")
     return parser
@@ -237,8 +235,6 @@ def main() -> int:
     for stage in stages:
         if RESUME_PLUGIN in stage.command:
             stage.options = (f"--maxfail={arguments.maxfail}", f"--outcomes={stage.outcomes}")
-    if arguments.changed is not None:
-        stages = affected(stages, arguments.changed)
     if arguments.resume:
         stages = resumed(stages)
     else:
@@ -253,8 +249,6 @@ def main() -> int:
         return 130
     if targets == {QUICK}:
         print(f"\n{LEFT_OUT}", end="")
-    elif (LOGS / DURATIONS).exists():
-        runpy.run_path("tests/durations.py")["print_totals"](LOGS / DURATIONS)
     report([setup, *stages], time.time() - arguments.since)
     return int(any(stage.outcome != "passed" for stage in stages))
 
@@ -276,22 +270,6 @@ def in_shard(stages: list[Stage], shard: int) -> list[Stage]:
     """Leave out the stages of the other shards."""
     others = {stage.name for other in SHARDS if other != shard for stage in shard_stages(other)}
     return [stage for stage in stages if stage.name not in others]
-
-
-def affected(stages: list[Stage], base: str) -> list[Stage]:
-    """Leave out the stages and test modules that the changes since `base` do not select."""
-    changed = runpy.run_path(".ci/changed.py")
-    paths = changed["changed_paths"](base)
-    skip_modules(stages, changed["skipped_modules"](paths))
-    return [stage for stage in stages if stage.name not in changed["skipped_stages"](paths)]
-
-
-def skip_modules(stages: list[Stage], modules: list[str]) -> None:
-    """Leave modules out of the stage "tests". The inventories still run in full."""
-    for stage in stages:
-        if stage.name == "tests":
-            stage.command += [f"--ignore={module}" for module in modules]
-            stage.options += ("--only=new",)  # With this option, the stage passes if no test remains.
 
 
 def record_time(stage: Stage) -> None:

@@ -8,7 +8,7 @@ import json
 import sys
 import time
 from collections import Counter
-from collections.abc import Callable, Generator, Iterable
+from collections.abc import Generator
 from contextlib import suppress
 from itertools import chain
 from pathlib import Path
@@ -17,7 +17,10 @@ from typing import Any, NamedTuple
 import psutil
 import pytest
 
+from tests.bench.release import RELEASE
+
 SAVED = Path(__file__).with_suffix(".json")
+BUILD = SAVED.parents[1] / ".build"
 RECORD_FOLDERS = {"stages": "", "plain-clone": "plain clone: "}
 """The folders of .build in which `.ci/run` leaves records, with the prefix of their stages' names."""
 WHOLE_RUN = "all of CI"
@@ -42,20 +45,8 @@ def module_of(test: str) -> str:
     return test.partition("::")[0]
 
 
-def folder_of(test: str) -> str:
-    return "/".join(module_of(test).split("/")[:-1][:2])
-
-
 def read_records(path: Path) -> list[dict[str, Any]]:
     return list(map(json.loads, path.read_text("utf-8").splitlines())) if path.exists() else []
-
-
-def totals(records: Iterable[dict[str, Any]], group: Callable[[str], str], field: str) -> Counter[str]:
-    """Sum a field of the recorded durations by group. A repeated test counts once, with its last record."""
-    sums: Counter[str] = Counter()
-    for test, record in {one["test"]: one for one in records}.items():
-        sums[group(test)] += record[field]
-    return sums
 
 
 def descendants_cpu_s() -> float:
@@ -93,23 +84,17 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
     return result
 
 
-def print_totals(path: Path) -> None:
-    """Print the times of every folder and of the ten most expensive modules."""
-    records = read_records(path)
-    for title, group, count in (("folder", folder_of, None), ("module", module_of, 10)):
-        cpu_s, wall_s = totals(records, group, "cpu_s"), totals(records, group, "wall_s")
-        print(f"\n{title:<52}{'CPU s':>8}{'wall s':>8}")
-        for name, seconds in cpu_s.most_common(count):
-            print(f"{name:<52}{seconds:8.0f}{wall_s[name]:8.0f}")
-    print(f"{'all tests':<52}{cpu_s.total():8.0f}{wall_s.total():8.0f}")
+def modules_cpu_s(build: Path) -> Counter[str]:
+    """Sum the CPU times that `.ci/run` left in `build` by module. A repeated test counts once, with its last record."""
+    records = chain(*(read_records(build / folder / "durations.jsonl") for folder in RECORD_FOLDERS))
+    sums: Counter[str] = Counter()
+    for test, seconds in {one["test"]: one["cpu_s"] for one in records}.items():
+        sums[module_of(test)] += seconds
+    return sums
 
 
 def summarise(build: Path) -> dict[str, object]:
     """Return the content of the saved file, from the records that `.ci/run` left in `build`."""
-    from tests.bench.release import (
-        RELEASE,
-    )  # .ci/stages.py loads this module without the checkout on its path.
-
     stages_s: Counter[str] = Counter()
     for folder, prefix in RECORD_FOLDERS.items():
         for record in read_records(build / folder / "stages.jsonl"):
@@ -117,11 +102,10 @@ def summarise(build: Path) -> dict[str, object]:
     tests = [read_records(build / folder / "durations.jsonl") for folder in RECORD_FOLDERS]
     if WHOLE_RUN not in stages_s or not all(tests):
         sys.exit(f"{build} does not have the records of a whole CI run. Run .ci/run first.")
-    modules_s = totals(chain(*tests), module_of, "cpu_s")
     return {
         "release": RELEASE,
         "stages_wall_s": {name: round(seconds, 1) for name, seconds in stages_s.most_common()},
-        "modules_cpu_s": {name: round(seconds, 1) for name, seconds in modules_s.most_common()},
+        "modules_cpu_s": {name: round(seconds, 1) for name, seconds in modules_cpu_s(build).most_common()},
     }
 
 
@@ -132,4 +116,4 @@ def long_modules() -> dict[str, float]:
 
 
 if __name__ == "__main__":
-    SAVED.write_text(json.dumps(summarise(SAVED.parents[1] / ".build"), indent=2) + "\n", "utf-8")
+    SAVED.write_text(json.dumps(summarise(BUILD), indent=2) + "\n", "utf-8")

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests import durations
+from tests import budgets, durations
 from tests.bench.release import RELEASE
 
 
@@ -40,6 +40,14 @@ def test_records_of_a_partial_run_are_rejected(build: Path) -> None:
     for folder in (build, build / "empty"):
         with pytest.raises(SystemExit, match=r"Run \.ci/run first"):
             durations.summarise(folder)
+
+
+def test_budget_is_a_multiple_of_the_core() -> None:
+    modules_s = {"tests/world/test_a.py": 10, "tests/web/test_b.py": 30, "tests/browser/test_c.py": 5}
+    rows = [line.split() for line in budgets.table(modules_s)]
+    assert rows[1:3] == [["browser", "5", "0.50", "2.00"], ["server", "30", "3.00", "1.90", "over"]]
+    assert rows[-3] == ["tests/web/test_b.py", "30"]
+    assert all(Path(__file__).with_name(name).exists() for name in budgets.GROUPS)
 
 
 @pytest.mark.inventory

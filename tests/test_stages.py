@@ -79,12 +79,6 @@ def test_time_of_every_stage_that_ran_is_recorded_until_the_next_run(stages):
     assert not records.exists()
 
 
-def test_skipped_modules_still_run_their_inventories(stages):
-    selected = stages.select_stages([], {"test-slow"}, None)
-    stages.skip_modules(selected, ["tests/test_tidy.py"])
-    assert [stage.name for stage in selected if "--ignore=tests/test_tidy.py" in stage.command] == ["tests"]
-
-
 def test_make_test_builds_nothing_and_ci_runs_no_stage_twice(stages):
     quick, rest = (stages.select_stages([], targets, None) for targets in ({"test"}, {"check", "test-slow"}))
     assert [stage.name for stage in quick] == ["vitest", "pytest"]
