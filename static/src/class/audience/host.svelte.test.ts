@@ -85,6 +85,27 @@ it('a tab shows runs to a class only from a request to lead until it stops, and 
 });
 
 it.each([
+  ['before it led', ['open exam', 'open lesson', 'show lesson']],
+  ['while the class waited', ['open own', 'show talk', 'open own', 'open exam', 'show lesson']],
+  ['after it had stopped leading', ['show talk', 'stop talk', 'open exam', 'open talk', 'show talk']],
+])('a leading tab does not show a run that it had open in private %s', async (_, steps) => {
+  const shown = new Set<string>();
+  ask.mockImplementation((_, params) => {
+    const { run, how } = params as { run: string; how: string };
+    if (how === 'show' || how === 'present') shown.add(run);
+    return Promise.resolve({ ...opened, leads: how !== 'open', desk: { code: 'ABCDE', run: [...shown].at(-1) } });
+  });
+  ownCluster.choose('');
+  await host.openSession(app, false, false);
+  for (const step of [...steps, 'open new', 'open exam']) {
+    const [verb, run] = step.split(' ');
+    const there = { ...app, meta: { run } } as AppState;
+    await (verb === 'stop' ? host.stopLeading(there) : host.openSession(there, true, verb === 'show'));
+  }
+  expect([shown.has('new'), shown.has('exam')]).toEqual([true, false]);
+});
+
+it.each([
   ['the same run at once', 'r1', 1_000, true],
   ['another run', 'r2', 1_000, false],
   ['the same run the next day', 'r1', 86_400_000, false],

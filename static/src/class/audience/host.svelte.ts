@@ -8,6 +8,7 @@ import { isTransient } from '../../wire/transient';
 import { sessionStore } from '../../wire/storage';
 import { reachableAddress } from './join_link';
 import type { LessonPoll } from './presenter_view';
+import { markSeenInPrivate, wasSeenInPrivate } from './private_runs';
 
 /** The storage key that lets a reloaded page rejoin its session. */
 const SESSION_KEY = 'synod-desk';
@@ -37,8 +38,6 @@ class Host {
   leads = $state(false);
   /** The questions that suit this page's run, while the session is at another. */
   questionsHere = $state.raw<readonly string[]>([]);
-  /** Where Explore and the end of a talk lead. They were opened in private, and returning there must not show them. */
-  #earlierRuns: readonly (string | undefined)[] = [];
   /** The class did not follow to the last run. The next may be a copy of it, and so is not shown either. */
   #isOffScreen = false;
   #lastSentKey = '';
@@ -69,6 +68,7 @@ class Host {
    */
   async openSession(app: AppState, move = true, shows = true): Promise<void> {
     const run = app.meta?.run ?? '';
+    if (!this.leads) markSeenInPrivate(run);
     if (run === '' || !app.operator || !app.offers.controls) return;
     if (run === this.session?.run && this.#target === undefined && (this.leads || !move)) return;
     this.#target = { run, move, shows };
@@ -105,9 +105,9 @@ class Host {
     if (run === app.meta?.run && Date.now() - Number(savedAt) < RELOAD_MS) this.#lead(run);
   }
 
-  /** `reloadedRun` may be one of the earlier runs, which a reload forgets. */
+  /** Explore and the end of a talk lead to runs from before this moment. */
   #lead(reloadedRun?: string): void {
-    if (!this.leads) this.#earlierRuns = [ownCluster.run, previousRun, reloadedRun];
+    if (!this.leads) markSeenInPrivate(ownCluster.run, previousRun, reloadedRun);
     this.leads = true;
   }
 
@@ -116,7 +116,8 @@ class Host {
     const attempt = ++this.#joinAttempts;
     const code = this.session?.code ?? sessionStore.get(SESSION_KEY) ?? '';
     const { run = this.session?.run, move = false, shows = false } = this.#target ?? {};
-    const how = shows ? 'show' : !this.leads ? 'open' : this.#isOffScreen || this.#earlierRuns.includes(run) ? 'return' : 'present';
+    const how = shows ? 'show' : !this.leads ? 'open' : this.#isOffScreen || wasSeenInPrivate(run) ? 'return' : 'present';
+    if (how === 'return') markSeenInPrivate(run);
     const response = await this.#socket!.ask<{ code: string; address: string; desk: PresenterState; leads: boolean; questions: string[] }>('host', { run, move, how, code, tab: TAB });
     if (attempt !== this.#joinAttempts) return;
     if (!response.ok && isTransient(response.refused)) {
