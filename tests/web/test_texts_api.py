@@ -56,6 +56,7 @@ def test_binary_file_error_is_translated(client: FlaskClient) -> None:
         ("manifest", "apiVersion: v1\nkind: ConfigMap\ndata:\n  extends: base\n"),
         ("manifest", "kind: ConfigMap\ndata:\n  extends: base\n"),
         ("manifest", "apiVersion: v1\nkind: ConfigMap\ndata:\n  a: |\n    kind: KubeSchedulerConfiguration"),
+        ("manifest", 'kind: ConfigMap\ndata:\n  a.json: |\n    {\n      "machines": 3,\n      "extends": 1}'),
         ("scenario", "name: mine\nmachines:\n- {node: s1, role: storage}\n"),
         ("scenario", "extends: explore\nreplicas: 3\n"),
         ("scenario", '{"replicas": 3, "extends": "explore"}'),

@@ -20,7 +20,8 @@ _RULES: tuple[tuple[FileKind, tuple[str, ...]], ...] = (
     ("run", (r"\A\s*\{", r'^\{?\s{0,4}"synod": ?\d')),
     ("run", (r"\A\s*\{", r'"synod"\s*:\s*\d', r'"digests"\s*:')),
     ("cluster", (r'^kind: "?(?:Node)?List|"kind": ?"(?:Node)?List"', r'kind"?: ?"?Node(?:List)?\b')),
-    ("scenario", (r'^(?:machines|extends) *:|^ *"machines":|^[ {]*"extends" *:',)),
+    ("scenario", (r'^"?(?:machines|extends)"? *:',)),
+    ("scenario", (r"\A\s*\{", r'^ *"machines":|^[ {]*"extends" *:')),
     ("unknown", (r"^format *:", r"^steps *:")),  # A lesson may contain manifests.
     ("unknown", (r"""(?:^kind|"kind"): *["']?KubeSchedulerConfiguration""",)),
     ("manifest", (r"""(?:\bapiVersion["']?|^kind)\s*:""",)),
