@@ -18,7 +18,7 @@ import synod
 from app.formats import zstd
 from app.history.models import Base
 from app.orchestration.manifests.last_applied import LAST_APPLIED
-from app.orchestration.patching import APPLY, STRATEGIC
+from app.orchestration.patching import APPLY, JSON, STRATEGIC
 from app.scenarios import load_scenario, to_plain, with_settings
 from app.scenarios.cluster_import import redact
 from app.scenarios.cluster_import.dump import Dump
@@ -119,8 +119,10 @@ def test_kubernetes_clients_lose_credentials_and_get_a_warning(api: Api) -> None
     assert json.loads(created.json["metadata"]["annotations"][LAST_APPLIED])["kind"] == "Deployment"
     # As in Kubernetes, the UID of another object is a conflict. The requests are recorded nevertheless.
     patch = {name: document[name] for name in ("metadata", "spec")}
-    for request in (("PUT", path, document), ("PATCH", path, patch, STRATEGIC)):
-        assert api.send(*request).status_code == 409
+    replacement = [{"op": "replace", "path": "", "value": document}]
+    assert api.send("PUT", path, document).status_code == 409
+    for body, content_type in ((patch, STRATEGIC), (replacement, JSON)):
+        assert api.send("PATCH", path, body, content_type).status_code == 409
     assert api.send("PATCH", f"{path}?fieldManager=a&force=true", document, APPLY).status_code == 409
     set_last_applied = {"metadata": {"annotations": {LAST_APPLIED: json.dumps(document)}}}
     assert "PASSWORD" in api.patch(path, set_last_applied)["metadata"]["annotations"][LAST_APPLIED]

@@ -81,8 +81,13 @@ def _object(redactor: Redactor, table: str, document: Any) -> Any:
     """Redact an object, or a patch: the one that `kubectl apply` makes from a real object has its UID.
 
     That of `kubectl apply set-last-applied` has only an annotation, which holds the whole object.
+    A JSON Patch may have an object as the value of an operation.
     """
     match document:
+        case [*operations]:
+            return [_object(redactor, table, operation) for operation in operations]
+        case {"op": str(), "value": value} if "metadata" not in document:
+            return {**document, "value": _object(redactor, table, value)}
         case {"metadata": {"uid": uid}} if is_foreign(uid):
             return redactor.document(document, table)
         case {"metadata": {"annotations": dict(annotations)} as metadata} if LAST_APPLIED in annotations:
