@@ -99,7 +99,9 @@ class Shell:
                 self.printed = "".join(f"{row}\n" for row in database.execute(arguments[3]))
         else:
             assert program == "synod", f"cannot run {line!r}; mark its block `sh manual`"
-            self.synod(arguments, status=int("exits with status 1" in line))
+            # These have no result in a paused run. It is checked after the run has advanced.
+            is_query = re.match(r"synod kv (get|range|cas|txn) ", line)
+            self.synod(arguments, status=3 if is_query else int("exits with status 1" in line))
 
     def synod(self, arguments: list[str], status: int) -> None:
         output = arguments[-1] if arguments[-2:-1] == [">"] else None
