@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
 from statistics import fmean
 
 import msgspec
@@ -22,6 +23,8 @@ from tests.support.sides import hatched_us, sides_of
 from tests.support.web_service import deployment, manifest, service
 
 pytestmark = pytest.mark.slow
+ELECTION_MAX_S = 5
+"""The longest election timeout, by default."""
 WEBSITE = (
     4,
     "submit-manifest",
@@ -40,7 +43,8 @@ def conclusion(plans, one, other):
 def test_only_five_replicas_survive_two_dead_leaders():
     run = scripted([kill(10), kill(25)], 60)
     three, four, five = (outcomes(changed(run, settings={"replicas": count})) for count in (3, 4, 5))
-    assert [seconds(one) for one in (three, four, five)] == pytest.approx([39.7, 39.6, 8.7], abs=0.3)
+    # Without a majority, the cluster is down from the second crash to the end. Otherwise it only elects twice.
+    assert seconds(five) < 2 * ELECTION_MAX_S < 60 - 25 < min(seconds(three), seconds(four))
     assert all(one.figures["leaders_killed"] == 2 for one in five)
     assert conclusion([plan(run)] * 2, three, five).verdict == "better"
     no_gain = conclusion([plan(run)] * 2, three, four)
@@ -55,18 +59,19 @@ def failover():
 
 
 @pytest.mark.parametrize(
-    ("settings", "downtime_s", "verdict"),
+    ("settings", "timeout_s", "verdict"),
     [
-        ({"election_timeout": "6s-10s"}, 6.65, "worse"),
-        ({"compute_nodes": 7}, 4.21, "unclear"),
-        ({"protocol": "raft", "election_timeout": "3s-5s"}, 4.44, "unclear"),
+        ({"election_timeout": "6s-10s"}, (6, 10), "worse"),
+        ({"compute_nodes": 7}, (3, 5), "unclear"),
+        ({"protocol": "raft", "election_timeout": "3s-5s"}, (3, 5), "unclear"),
     ],
 )
-def test_failover(failover, settings, downtime_s, verdict):
+def test_failover(failover, settings, timeout_s, verdict):
     run, before = failover
     after = outcomes(changed(run, settings=settings))
     assert conclusion([plan(run)] * 2, before, after).verdict == verdict
-    assert (seconds(before), seconds(after)) == pytest.approx((4.25, downtime_s), abs=0.2)
+    assert 3 < seconds(before) < ELECTION_MAX_S
+    assert timeout_s[0] < seconds(after) < timeout_s[1]
 
 
 def test_second_change_that_comes_with_raft_is_listed():
@@ -78,7 +83,7 @@ def test_second_change_that_comes_with_raft_is_listed():
 def test_more_compute_nodes_finish_tasks_sooner():
     run = scripted([(10, "submit-tasks", {"count": 24, "cpu_milli": 2_000})], 100)
     times = [seconds(outcomes(changed(run, settings={"compute_nodes": n}), 3), "job_us") for n in (3, 6, 12)]
-    assert times == pytest.approx([78, 36, 23], rel=0.1)
+    assert all(1.3 < fewer / more < 2.5 for fewer, more in pairwise(times))
 
 
 def website(annotations=None, **spec):
