@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 from flask import Flask, Response, current_app, json, make_response, request
 from flask.json.provider import DefaultJSONProvider
 from pydantic import BaseModel, Field, ValidationError
+from werkzeug import Request
 from werkzeug.exceptions import HTTPException
 
 from app.experiments.workers.interface import WorkerError
@@ -40,6 +41,11 @@ class ErrorModel(BaseModel):
     """The body of every error response, except for rejected commands, which use `{refused: ...}`."""
 
     error: ErrorBody
+
+
+def wants_page(asked: Request) -> bool:
+    """Return whether a request prefers a page to JSON, as a browser's navigation does."""
+    return asked.accept_mimetypes.best_match(["application/json", "text/html"]) == "text/html"
 
 
 def error_response(status: int, code: str, message: str, fields: dict[str, Any] | None = None) -> Response:

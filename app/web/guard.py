@@ -23,6 +23,7 @@ from app.orchestration.objects import api_status
 from app.server.streaming.websocket import CONNECTION
 from app.web.access import VISITOR_TOKEN, token_in
 from app.web.accounts import is_other_account
+from app.web.errors import wants_page
 from app.web.language import KUBERNETES, language_for
 from app.web.shutdown import print_line
 from app.web.token_links import url_of
@@ -154,7 +155,7 @@ def rejection(environ: Environ, status: int, code: str, message_id: str, **field
     request = Request(environ, populate_request=False)
     with use_locale(language := language_for(request)):
         message = translate(message_id, **fields)
-    if request.accept_mimetypes.best == "text/html":
+    if wants_page(request):
         page = ERROR_PAGE.format(language=language, message=html.escape(message))
         return Response(page, status, {"Cache-Control": "no-store"}, mimetype="text/html")
     body: object = {"error": {"code": code, "sentence": message, "fields": {}}}

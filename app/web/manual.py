@@ -7,7 +7,7 @@ from werkzeug.wrappers import Response as BaseResponse
 
 from app.environment import manual
 from app.i18n import translate
-from app.web.errors import error_response
+from app.web.errors import error_response, wants_page
 from app.web.proxies import public_root, redirect_within
 from app.web.route_access import Access, Permission
 
@@ -27,7 +27,7 @@ def manual_pages() -> Blueprint:
     def manual_file(file: str = "") -> Response:
         if not manual.is_built():
             message = translate("error-manual-unbuilt")
-            if request.accept_mimetypes.best == "text/html":
+            if wants_page(request):
                 return Response(message, 503, {"Refresh": "5"}, mimetype="text/plain")
             return error_response(503, "manual-unbuilt", message)
         response = send_from_directory(manual.BUILT, file + "index.html" * (file[-1:] in ("", "/")))

@@ -96,7 +96,8 @@ def visited(app, capsys):
 @pytest.mark.parametrize(("language", "text"), [("en", "open that link"), ("zh-CN", "请打开该链接")])
 def test_visitor_gets_a_page_that_says_what_to_do(visited, language, text):
     client, token = visited
-    page = client.get("/", headers={"Accept": "text/html,*/*;q=0.8", "Accept-Language": language})
+    chrome = "text/html,application/xml;q=0.9,image/avif,*/*;q=0.8,application/signed-exchange;v=b3;q=0.7"
+    page = client.get("/", headers={"Accept": chrome, "Accept-Language": language})
     assert (page.status_code, page.mimetype) == (403, "text/html")
     assert text in page.text
     assert token not in page.text
