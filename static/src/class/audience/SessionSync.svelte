@@ -21,6 +21,8 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
   const place = $derived(`${app.meta?.run} ${stepKey}`);
   const solved = $derived(course.goalsMet(app) === course.step?.check?.goals.length);
 
+  $effect(() => host.notice(app.meta?.run));
+
   let lastPlace: string | undefined;
   $effect(() => {
     if (!ready || (place === lastPlace && hosting)) return;

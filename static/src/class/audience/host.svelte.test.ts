@@ -87,6 +87,8 @@ it('a tab shows runs to a class only from a request to lead until it stops, and 
 it.each([
   ['before it led', ['open exam', 'open lesson', 'show lesson']],
   ['while the class waited', ['open own', 'show talk', 'open own', 'open exam', 'show lesson']],
+  ['while it was being restored', ['restore exam', 'open lesson', 'show lesson']],
+  ['and then left for the class', ['open exam', 'show talk', 'open exam', 'open talk']],
   ['after it had stopped leading', ['show talk', 'stop talk', 'open exam', 'open talk', 'show talk']],
 ])('a leading tab does not show a run that it had open in private %s', async (_, steps) => {
   const shown = new Set<string>();
@@ -100,7 +102,9 @@ it.each([
   for (const step of [...steps, 'open new', 'open exam']) {
     const [verb, run] = step.split(' ');
     const there = { ...app, meta: { run } } as AppState;
-    await (verb === 'stop' ? host.stopLeading(there) : host.openSession(there, true, verb === 'show'));
+    host.notice(run);
+    if (verb === 'stop') await host.stopLeading(there);
+    else if (verb !== 'restore') await host.openSession(there, true, verb === 'show');
   }
   expect([shown.has('new'), shown.has('exam')]).toEqual([true, false]);
 });
@@ -114,6 +118,7 @@ it.each([
   host.saveLead(app);
   host.leads = false;
   vi.advanceTimersByTime(afterMs);
+  host.notice(run);
   host.restoreLead({ meta: { run } } as AppState);
   ask.mockResolvedValue(opened);
   await host.openSession({ ...app, meta: { run } } as AppState, false, false);

@@ -62,15 +62,22 @@ class Host {
     return this.session !== null && this.#target === undefined && !(this.leads && [app.meta?.run, app.requestedRun].includes(this.session.run));
   }
 
+  /** Take note of the run on this page, also of one that a session cannot join yet. */
+  notice(run: string | undefined): void {
+    if (!this.leads || this.#isOffScreen) markSeenInPrivate(run);
+  }
+
   /**
    * Open a session for the current run, or move the existing session to it. Without `move`, another presenter keeps it.
    * With `shows`, a class begins to follow this tab. Otherwise it only continues to.
    */
   async openSession(app: AppState, move = true, shows = true): Promise<void> {
     const run = app.meta?.run ?? '';
-    if (!this.leads) markSeenInPrivate(run);
     if (run === '' || !app.operator || !app.offers.controls) return;
-    if (run === this.session?.run && this.#target === undefined && (this.leads || !move)) return;
+    if (run === this.session?.run && this.#target === undefined && (this.leads || !move)) {
+      this.#isOffScreen = false;
+      return;
+    }
     this.#target = { run, move, shows };
     if (shows) this.#lead();
     if (this.#socket !== undefined) return this.#join(app);
@@ -102,12 +109,12 @@ class Host {
   restoreLead(app: AppState): void {
     const [run, savedAt] = (sessionStore.get(LEAD_KEY) ?? '').split(' ');
     sessionStore.remove(LEAD_KEY);
-    if (run === app.meta?.run && Date.now() - Number(savedAt) < RELOAD_MS) this.#lead(run);
+    if (run === app.meta?.run && Date.now() - Number(savedAt) < RELOAD_MS) this.#lead();
   }
 
   /** Explore and the end of a talk lead to runs from before this moment. */
-  #lead(reloadedRun?: string): void {
-    if (!this.leads) markSeenInPrivate(ownCluster.run, previousRun, reloadedRun);
+  #lead(): void {
+    if (!this.leads) markSeenInPrivate(ownCluster.run, previousRun);
     this.leads = true;
   }
 
@@ -117,7 +124,6 @@ class Host {
     const code = this.session?.code ?? sessionStore.get(SESSION_KEY) ?? '';
     const { run = this.session?.run, move = false, shows = false } = this.#target ?? {};
     const how = shows ? 'show' : !this.leads ? 'open' : this.#isOffScreen || wasSeenInPrivate(run) ? 'return' : 'present';
-    if (how === 'return') markSeenInPrivate(run);
     const response = await this.#socket!.ask<{ code: string; address: string; desk: PresenterState; leads: boolean; questions: string[] }>('host', { run, move, how, code, tab: TAB });
     if (attempt !== this.#joinAttempts) return;
     if (!response.ok && isTransient(response.refused)) {
