@@ -429,12 +429,13 @@ def test_open_skips_unreadable_runs_of_a_database(cli: Any, app: Flask, server: 
     )
     with closing(sqlite3.connect(original)) as source, closing(sqlite3.connect(copy)) as target:
         source.backup(target)
-        target.execute("UPDATE run SET scenario_text = '{}' WHERE run = ?", (older,))
+        target.execute("UPDATE run SET scenario_text = '{}' WHERE run = ?", (newer,))
         target.commit()
+    assert app.test_client().delete(f"/api/v1/runs/{newer}").status_code < 300
     result = cli("runs", "open", str(copy), "--server", server)
     assert (result.exit_code, len(result.stdout.splitlines())) == (2, 1), result.output
-    assert f"Skipped run {older}: Invalid scenario: " in result.stderr
-    assert result.stderr.endswith("1 of 2 runs could not be opened.\n")
+    assert f"Run {newer} was not imported. Its data is damaged." in result.stderr
+    assert result.stderr.endswith("The database was not imported whole.\n")
 
 
 @pytest.mark.slow
