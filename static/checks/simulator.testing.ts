@@ -2,7 +2,9 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { beforeAll, expect } from 'vitest';
+import { render } from '@testing-library/svelte';
+import type { Component } from 'svelte';
+import { beforeAll, expect, vi } from 'vitest';
 import type { FollowedModel } from '../src/contract/rest.gen';
 import { ToyRun } from '../src/history/testing';
 import { Timeline } from '../src/history/timeline';
@@ -10,10 +12,14 @@ import type { WireEntry } from '../src/history/types';
 import { useProtocolTerms } from '../src/i18n';
 import type { Episode } from '../src/model/report';
 import type { Summary } from '../src/model/report/summary';
+import { startSharedMetrics } from '../src/model/shared.svelte';
 import { protocolOf } from '../src/model/state';
-import { AppState } from '../src/page/app.svelte';
-import { showTimeline } from '../src/page/testing';
+import { appContext, AppState } from '../src/page/app.svelte';
+import { settle } from '../src/page/component.testing';
+import { showTimeline, stubSize } from '../src/page/testing';
 import type { VerdictRow } from '../src/stage/tiles/scene';
+import { noServer } from '../src/wire/offline';
+import { serverBackend } from '../src/wire/server';
 import type { Command } from '../src/wire/socket';
 
 interface Response {
@@ -111,8 +117,35 @@ export class SimulatedRun {
     return (await request({ summary: true })).summary;
   }
 
-  /** Return the steps of every action that can be followed. */
-  async stories(): Promise<FollowedModel[]> {
-    return (await request({ follow: true })).stories;
+  /** Return the steps of a subject, or else of every action that can be followed. */
+  async stories(subject = {}): Promise<FollowedModel[]> {
+    return (await request({ follow: subject })).stories;
+  }
+
+  /** Render a component for the run's driver. Of its requests, only those to follow a subject are answered. */
+  async mount(component: Component<never>, props: object = {}): Promise<void> {
+    const { app, timeline } = this;
+    stubSize();
+    vi.spyOn(serverBackend, 'fetch').mockImplementation(async (path) => {
+      const query = path.split('/follow?')[1];
+      if (query === undefined) return noServer();
+      const subject = [...new URLSearchParams(query)].map(([name, value]) => [name, Number(value) || value]);
+      return Response.json((await this.stories(Object.fromEntries(subject)))[0]);
+    });
+    Object.assign(app.session, { driver: true, historyLoaded: true });
+    app.link.state = 'connected';
+    app.send = async (command) => (this.send(command), { ok: true, seq: timeline.headSeq + 1, at_us: 0 });
+    startSharedMetrics(app);
+    render(component as Component<object>, { context: appContext(app), props });
+    await this.draw();
+  }
+
+  /** Apply the commands, let virtual time pass, and load and update the components. */
+  async draw(seconds = 0): Promise<void> {
+    if (seconds > 0 || this.commands.length > 0) expect(await this.wait(seconds)).toEqual([]);
+    await settle();
+    await vi.dynamicImportSettled();
+    this.app.refresh();
+    await settle();
   }
 }

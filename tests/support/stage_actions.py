@@ -26,16 +26,17 @@ from tests.support.followed_run import FollowedRun
 COMMIT_MAX_S = 10
 
 
-def stories_of(run: Run, start: dict[str, Any], opening: int) -> list[object]:
-    """Return the steps of each command after the first `opening` entries that can be followed."""
+def stories_of(run: Run, start: dict[str, Any], opening: int, subject: dict[str, Any]) -> list[object]:
+    """Return the steps of a subject, or else of each command after the first `opening` entries that can be followed."""
     followed = FollowedRun(start["scenario"], start["seed"], start.get("settings"), start_s=0)
     for entry in run.entries_of("command-taken"):
         if entry.seq >= opening:
             followed.entries += followed.world.advance(entry.at_us)
             assert followed.try_command(entry.event.command) == entry.seq
     followed.entries += followed.world.advance(round(run.now_s * 1e6))
+    subjects = [subject] if subject else [{"command": one["seq"]} for one in followed.commands]
     with patch("app.experiments.follow.reading.AHEAD_US", 1):
-        stories = [followed.follow(command=one["seq"]) for one in followed.commands]
+        stories = [followed.follow(**one) for one in subjects]
     return [story for story in stories if story != "subject-unknown"]
 
 
@@ -134,7 +135,7 @@ def main() -> None:
         if "scenario" in request:
             start, opening = request, len(run.entries)
         response = {
-            "stories": stories_of(run, start, opening) if request.get("follow") else [],
+            "stories": stories_of(run, start, opening, request["follow"]) if "follow" in request else [],
             "entries": [(it.seq, it.at_us, it.cause, it.event, it.changes()) for it in run.entries[sent:]],
             "summary": dict(run.summary) if request.get("summary") else None,
             "result": call(run, request["call"], request["keywords"]) if "call" in request else None,

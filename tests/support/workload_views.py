@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import uuid
 from typing import Any
@@ -43,6 +44,11 @@ WEB: list[dict[str, Any]] = [
         },
     },
 ]
+
+
+def web_manifest(_run: object) -> str:
+    """Return `WEB` as text, for `SimulatedRun.call` in static/checks/simulator.testing.ts."""
+    return json.dumps(WEB)
 
 
 def send_command(server: ServerProcess, run: str, **command: Any) -> None:

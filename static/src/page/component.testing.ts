@@ -37,8 +37,8 @@ function serve(routes: Routes): [request: string, body: unknown][] {
   return writes;
 }
 
-/** Open the live run "home" as its driver. The test may change `routes` later. */
-export async function openPage(routes: Routes = {}) {
+/** Open a live run as its driver, or none if `first` is "". The test may change `routes` later. */
+export async function openPage(routes: Routes = {}, first = 'home') {
   vi.stubGlobal('fetch', () => Promise.reject(new Error('Offline')));
   const server = new FakeServer();
   const { app } = server;
@@ -57,11 +57,11 @@ export async function openPage(routes: Routes = {}) {
     await settle();
     return view;
   }
-  await open('home');
+  if (first) await open(first);
   return { app, server, routes, writes, open, show, toasts: () => app.toasts.list.map(({ text }) => text) };
 }
 
-function textOf(node: Node): string {
+export function textOf(node: Node): string {
   if (node.nodeType === Node.TEXT_NODE) return node.textContent!;
   if (!(node instanceof HTMLElement)) return '';
   const text = [...node.childNodes].map(textOf).join('').trim();
@@ -84,6 +84,14 @@ export async function click(name: string): Promise<void> {
   );
   if (control === undefined) throw new Error(`Control "${name}" not found in: ${shown()}`);
   control.click();
+  await settle();
+}
+
+/** Click the first element that matches. */
+export async function clickOn(selector: string): Promise<void> {
+  const element = document.querySelector(selector);
+  if (element === null) throw new Error(`Element "${selector}" not found in: ${shown()}`);
+  await fireEvent.click(element);
   await settle();
 }
 

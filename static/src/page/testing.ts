@@ -141,9 +141,12 @@ export class FakeServer {
       default: 'home',
       run: 'created',
       lessons: [],
+      problems: [],
       landmarks: [],
       entries: [],
       notes: [],
+      challenge: null,
+      score: null,
     };
     if (id === 'gone') body = { error: { code: 'run-unknown', sentence: 'No such run.' } };
     else if (id && collection === 'lessons') body = lessonOf(id === 'former' ? 'one' : id);

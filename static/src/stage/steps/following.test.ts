@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { deferred, openPage } from '../../page/component.testing';
+import { deferred, openPage, refusal } from '../../page/component.testing';
 import { FakeServer } from '../../page/testing';
 import { following } from './following.svelte';
 import { stopFollowing } from './stop';
@@ -31,6 +31,20 @@ it('requests nothing after a command while nothing is followed', async () => {
   following.sync(app);
   await server.frame();
   expect(server.requests.filter((path) => path.includes('/follow'))).toEqual([]);
+});
+
+it('requests a refused subject again in the branch that was offered', async () => {
+  const { app, server, open } = await openPage({
+    'GET /runs/home/follow?request=1': refusal('run-other-code'),
+  });
+  onTestFinished(() => following.close(app));
+  following.start(app, { kind: 'request', id: 1 });
+  await server.frame();
+  await open('home~1');
+  server.hold('/follow');
+  following.sync(app);
+  await server.frame();
+  expect(server.requests).toContain('/runs/home~1/follow?request=1');
 });
 
 describe('the pause of a run whose write is in progress', () => {
