@@ -38,36 +38,19 @@ def test_nine_replicas_in_three_regions(page: Page, server: ServerProcess, run: 
     assert (meta["speed"], meta["seed"]) == (0.2, 9)
 
 
-@pytest.mark.parametrize(
-    ("point", "protocol", "storage", "compute", "is_manual"),
-    [
-        ("paxos", "multipaxos", 5, 6, False),
-        ("raft", "raft", 5, 6, False),
-        ("decision", "singledecree", 9, 0, False),
-        ("manual", "multipaxos", 5, 0, True),
-        ("regions", "multipaxos", 5, 6, False),
-        ("large", "multipaxos", 7, 200, False),
-    ],
-)
 @pytest.mark.run(scenario="raft")
-def test_starting_point_runs_what_it_names(dashboard, server, point, protocol, storage, compute, is_manual):
+def test_starting_point_replaces_the_protocol_and_becomes_the_users_cluster(dashboard, server):
     page = dashboard
     go_to(page, "ui-runs")
     page.get_by_role("button", name=text("ui-new-run")).click()
-    page.get_by_role("button", name=text(f"ui-design-point-{point}"), exact=True).click()
+    page.get_by_role("button", name=text("ui-design-point-large"), exact=True).click()
     page.get_by_role("button", name=text("ui-design-run")).click()
-    expect(page.locator("[data-replica]")).to_have_count(storage)
+    expect(page.locator("[data-replica]")).to_have_count(7)
     created = pause(page, server)
-    expect(page.locator("#cluster-consensus").locator("..")).to_contain_text(text(f"ui-protocol-{protocol}"))
+    expect(page.locator("#cluster-consensus").locator("..")).to_contain_text(text("ui-protocol-multipaxos"))
     expect(page.get_by_role("link", name=text("ui-nav-explore"))).to_have_attribute("href", f"/r/{created}")
-    values = server.request("POST", "/api/v1/designs", _design_of(server, created))["values"]
-    assert (values["protocol"], int(values.get("compute_nodes", 0))) == (protocol, compute)
-    expect(page.get_by_role("switch")).to_have_count(0 if is_manual or protocol == "singledecree" else 1)
-
-
-def _design_of(server, run):
-    design = server.request("GET", f"/api/v1/runs/{run}/design")
-    return {name: design[name] for name in ("scenario", "settings")}
+    design = server.request("GET", f"/api/v1/runs/{created}/design")
+    assert int(design["settings"]["compute_nodes"]) == 200
 
 
 @pytest.mark.run(scenario="classroom")

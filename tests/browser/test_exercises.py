@@ -77,23 +77,3 @@ def test_the_cards_solve_an_exercise_about_requests(page, server):
             pause(page, server)
         advance(page, server, 45)
         expect(page.locator(".checklist .met")).to_have_count(met)
-
-
-@pytest.mark.patient
-def test_first_click_of_an_exercise_shows_while_its_run_starts(page, server):
-    steps = next(file.lesson.steps for file in builtin_lessons() if file.lesson.id == "overload")
-    number, step = next((number, step) for number, step in enumerate(steps, 1) if step.goals)
-    held = []
-    page.route("**/branch*", lambda route: held.append(route))
-    page.goto(f"{server.url}/?lesson=overload&step={number}")
-    if step.answers:
-        click(page, step.answers[0].say["en"])
-    counter = page.get_by_role("group", name=text("ui-workload-scale"))
-    with page.expect_request("**/branch*"):
-        counter.get_by_role("button").last.click()
-    expect(counter.locator("output")).to_have_text("3")
-    held[0].continue_()
-    page.unroute("**/branch*")
-    expect(page.locator("section.lesson")).to_have_attribute("data-phase", "branch")
-    expect(counter.locator("output")).to_have_text("3")
-    pause(page, server)

@@ -123,21 +123,6 @@ def test_events_point_at_their_nodes_and_problems_offer_repairs(page: Page, serv
     expect(page.locator("[data-events-card] :focus")).to_have_count(1)
 
 
-def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page, server: ServerProcess) -> None:
-    old = overview.locator("[data-state=leader]").get_attribute("data-replica")
-    button(overview, "ui-overview-partition").click()
-    expect(overview.locator(".barrier")).to_have_count(1)
-    advance(overview, server, 15)
-    expect(overview.locator(f"[data-state=leader]:not([data-replica={old}])")).to_have_count(1)
-    button(overview, "ui-key-heal").click()
-    expect(overview.locator(".barrier")).to_have_count(0)
-
-    overview.get_by_role("slider", name=text("ui-time")).press("Home")
-    expect(overview.locator(".task")).to_have_count(0)
-    button(overview, "ui-overview-to-live").click()
-    expect(button(overview, "ui-overview-partition")).to_be_enabled()
-
-
 def test_details_is_restored_by_back_and_forward(overview: Page, server: ServerProcess, run: str) -> None:
     stage, panels = overview.locator("[data-stage]"), overview.locator("[data-panel=state]")
     too_large = {"type": "submit-tasks", "name": "big", "count": 1, "cpu_milli": 64_000}

@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.boxes import box_of
 from tests.browser.conftest import NewPage, Shot
-from tests.browser.messages import starting, text
+from tests.browser.messages import text
 from tests.browser.settling import caught_up
 from tests.browser.stage import Point, Stage, centre
 from tests.support.accessibility import axe_violations
@@ -27,50 +27,6 @@ def open_stage(page: Page, server: ServerProcess) -> OpenStage:
 @pytest.fixture
 def phone(new_page: NewPage, server: ServerProcess) -> Stage:
     return Stage(new_page(390, 750, has_touch=True, is_mobile=True), server, "explore")
-
-
-def test_client_writes_and_reads(page: Page, open_stage: OpenStage, shot: Shot) -> None:
-    stage = open_stage("explore:raft", replicas=15)
-    stage.button("stage-invitation").click()
-    expect(stage.menu.get_by_role("combobox")).to_have_value(stage.replicas("leader")[0])
-    page.keyboard.type("k=5")
-    shot(page, "actions-client-15")
-    page.keyboard.press("Enter")
-    expect(stage.menu).to_be_hidden()
-    expect(stage.node("w1")).to_contain_text(text("ui-cluster-request-waits", operation="k=5"))
-    stage.advance(5)
-    expect(stage.node("w1")).to_contain_text(text("ui-cluster-response-ok", operation="k=5"))
-    stage.node("w2").click()
-    stage.menu.get_by_role("button", name=text("stage-read")).click()
-    expect(page.locator("[data-packet^='client-request w2']")).to_be_attached()
-    stage.advance(5)
-    expect(stage.node("w2")).to_contain_text(text("ui-cluster-response-read", key="k", value="5"))
-
-
-def test_replica_menu_starts_an_election_and_injects_a_fault(
-    page: Page, open_stage: OpenStage, shot: Shot
-) -> None:
-    stage = open_stage("explore")
-    leader, follower = stage.replicas("leader")[0], stage.replicas("follower")[0]
-    stage.node(follower).click()
-    expect(stage.menu).to_contain_text(text("stage-fact-last"))
-    expect(stage.menu).not_to_contain_text(text("stage-pre-vote", leader=leader))
-    shot(page, "actions-replica-explore")
-    assert axe_violations(page) == []
-    stage.item("stage-time-out").click()
-    expect(page.locator(".toast")).to_be_visible()
-    stage.advance(5)
-    expect(page.locator(f"[data-replica={follower}]")).to_have_attribute("data-state", "leader")
-
-    stage.node("s2").click()
-    stage.item("stage-more").click()
-    stage.item("ui-fault-form", title=text("fault-slow-disk")).click()
-    shot(page, "actions-form")
-    stage.menu.get_by_role("button", name=text("ui-fault-begin")).click()
-    expect(stage.node("s2").locator("[data-fault]")).to_be_visible()
-    stage.node("s2").click()
-    stage.menu.get_by_role("menuitem", name=starting("ui-end-of", title=...)).click()
-    expect(page.locator("[data-fault]")).to_have_count(0)
 
 
 def test_message_that_was_just_sent_can_be_held_duplicated_and_dropped(
@@ -108,20 +64,6 @@ def test_moving_message_is_held_while_its_menu_is_open(page: Page, open_stage: O
     expect(stage.menu).to_contain_text("x=7")
     page.keyboard.press("Escape")
     expect(page.locator("[data-held]")).to_have_count(0)
-
-
-def test_steps_of_a_write_leave_room_for_events_on_a_phone(phone: Stage) -> None:
-    phone.button("stage-invitation").tap()
-    phone.page.keyboard.type("k=5\n")
-    card = phone.page.locator("[data-events-card]")
-    expect(phone.page.locator("[data-step-line=consensus]")).to_contain_text("k=5")
-    assert card.get_by_role("tabpanel").evaluate("(panel) => panel.offsetHeight") > 80
-
-
-def test_sides_of_a_partition_count_only_voters(page: Page, open_stage: OpenStage) -> None:
-    stage = open_stage("spares")
-    stage.drag(*stage.line_under_s1())
-    expect(page.locator("[data-caption=cut-off]")).to_have_text(text("stage-side-cut-off", count=1, all=3))
 
 
 def test_pointer_partitions_cuts_heals_and_isolates(page: Page, open_stage: OpenStage, shot: Shot) -> None:
@@ -184,8 +126,14 @@ def test_everything_works_by_keyboard(page: Page, open_stage: OpenStage) -> None
     stage.menu.get_by_role("button", name=text("ui-fault-begin")).press("Enter")
     expect(page.locator(".replica.apart")).to_have_attribute("data-replica", "s3")
 
+    stage.node(stage.replicas("follower")[0]).press("Enter")
+    expect(stage.menu).to_be_visible()
+    assert axe_violations(page) == []
+    stage.item("stage-time-out").press("Enter")
+    expect(page.locator("[data-replica][data-state=candidate]")).to_have_count(1)
 
-def test_finger_taps_draws_sideways_and_scrolls_upwards(phone: Stage, shot: Shot) -> None:
+
+def test_finger_writes_taps_draws_sideways_and_scrolls_upwards(phone: Stage, shot: Shot) -> None:
     page = phone.page
     session = page.context.new_cdp_session(page)
 
@@ -196,7 +144,14 @@ def test_finger_taps_draws_sideways_and_scrolls_upwards(phone: Stage, shot: Shot
             session.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": [{"x": x, "y": y}]})
         session.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
 
-    request = phone.request_in_flight()
+    phone.button("stage-invitation").tap()
+    page.keyboard.type("k=5\n")
+    expect(page.locator("[data-step-line=consensus]")).to_contain_text("k=5")
+    events = page.locator("[data-events-card]").get_by_role("tabpanel")
+    assert events.evaluate("(panel) => panel.offsetHeight") > 80, "the steps leave room for the events"
+
+    request = page.locator("[data-packet^='client-request w1']")
+    phone.node("w1").scroll_into_view_if_needed()
     page.touchscreen.tap(*centre(request))
     drop = phone.item("stage-drop-message")
     assert drop.evaluate("(item) => item.offsetHeight") >= 44

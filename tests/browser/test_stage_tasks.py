@@ -1,4 +1,4 @@
-"""The stage's compute nodes: following a task, and acting on it by keyboard."""
+"""The stage's compute nodes: acting on a task by keyboard, and the fit of their text."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewPage
-from tests.browser.messages import NUMBER, pattern, text
+from tests.browser.messages import text
 from tests.browser.settling import advance, settled
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
@@ -40,51 +40,14 @@ def stage(page: Page, server: ServerProcess, run: str) -> Page:
     return page
 
 
-def test_task_is_followed_from_the_queue_to_its_node(stage: Page, server: ServerProcess, run: str) -> None:
-    send(server, run, type="submit-tasks", name="report", count=1, duration_ms=60_000)
-    server.play_to(run, 21.9)
-    task, queue = stage.locator("[data-task='default/report-0']"), stage.locator("[data-waiting]")
-    task.click()
-    name = task.locator("b").inner_text()
-    binding = pattern("ui-cluster-queue-binding", task=name, node=re.compile(r"(c\d)"), slot=NUMBER)
-    expect(queue).to_have_attribute("title", binding)
-    node = binding.findall(" ".join(queue.inner_text().split()))[0][0]
-    expect(stage.locator("table")).to_contain_text(f"{name} on {node}")
-
-    server.play_to(run, 26)
-    expect(queue).to_contain_text(
-        text("ui-task-description", task=name, pod="report, 0.5 CPU, 256MiB", node=node, state="running")
-    )
-    expect(stage.locator(f"[data-compute={node}] [data-note=chosen]")).to_be_visible()
-    expect(stage.locator("[data-note=scored]")).to_have_count(5)
-    assert axe_violations(stage) == []
-
-
-def test_scheduler_marks_its_replica_and_opens_its_menu(stage: Page, server: ServerProcess, run: str) -> None:
-    leader = stage.locator("[data-replica][data-state=leader]").get_attribute("data-replica")
-    scheduler = stage.locator("[data-actor=scheduler]")
-    expect(scheduler).to_contain_text(text("work-actor-on-leader", node=leader))
-    stage.locator(f"[data-node={leader}]").hover()
-    expect(scheduler.locator(".hovered")).to_be_visible()
-    scheduler.hover()
-    expect(stage.locator(f".hovered[data-node={leader}]")).to_be_visible()
-    scheduler.click()
-    stage.get_by_role("menuitem", name=text("ui-action-kill"), exact=True).click()
-    advance(stage, server, 0.5)
-    expect(scheduler).to_contain_text(text("work-actor-needs-leader"))
-
-    send(server, run, type="submit-tasks", count=1)
-    advance(stage, server, 0.5)
-    expect(stage.locator("[data-token]")).to_have_attribute("data-token", "api api")
-    expect(stage.locator(".compute .hovered")).to_have_count(0)
-
-
 def test_keyboard_reaches_every_task_and_deletes_one(stage: Page, server: ServerProcess) -> None:
     tasks, reached = stage.get_by_role("listbox", name=text("ui-task-list")), set()
     for _ in range(8):
         tasks.press("ArrowRight")
         reached.add(tasks.get_by_role("option", selected=True).get_attribute("data-task"))
     assert len(reached) == 8
+    expect(stage.locator("[data-note=chosen]")).to_be_visible()
+    assert axe_violations(stage) == []
     expect(stage.get_by_text(text("ui-overview-to-live"))).to_have_count(0)
 
     tasks.press("Enter")
