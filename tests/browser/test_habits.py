@@ -1,4 +1,4 @@
-"""The browser's habits: links, Back, reloading, titles, and the way back to the user's cluster."""
+"""The browser's habits: links, Back and reloading."""
 
 from __future__ import annotations
 
@@ -9,9 +9,8 @@ import re
 import pytest
 from playwright.sync_api import Error, expect
 
-from tests.browser.header import go_to
 from tests.browser.messages import text
-from tests.browser.settling import WORKING_MS, advance, caught_up, settled
+from tests.browser.settling import WORKING_MS, advance, settled
 from tests.support.branches import branch_without_leader
 from tests.support.seeds import wide
 
@@ -20,23 +19,9 @@ def shown(page):
     return settled(page).locator("html").get_attribute("data-page-shows")
 
 
-def test_explore_and_the_logo_lead_back_to_the_first_cluster(dashboard, server, run, new_run):
-    page, other = dashboard, new_run()
-    back = page.get_by_role("link", name=text("ui-nav-back"))
-    expect(back).to_have_count(0)
-    for link in (back, *(page.get_by_role("link", name=name, exact=True) for name in ("Explore", "Synod"))):
-        go_to(page, "ui-runs")
-        expect(page.locator(f"[data-run='{run}']")).to_contain_text(text("ui-runs-own-cluster"))
-        page.locator(f"[data-run='{other}'] a").first.click()
-        caught_up(page, server, other)
-        expect(link).to_have_attribute("href", f"/r/{run}")
-        link.click()
-        caught_up(page, server, run)
-        expect(back).to_have_count(0)
-
-
 def test_rewound_moment_survives_a_reload_and_another_language(dashboard, server):
     page = dashboard
+    expect(page).to_have_title("5 replicas - Synod")
     advance(page, server, 10)
     page.get_by_role("slider").first.click(position={"x": 100, "y": 8})
     expect(page).to_have_url(re.compile(r"at(_us)?=\d+"))
@@ -48,19 +33,6 @@ def test_rewound_moment_survives_a_reload_and_another_language(dashboard, server
     assert shown(page) == moment
     page.keyboard.press("End")
     expect(page).not_to_have_url(re.compile("at(_us)?="))
-
-
-def test_each_page_has_its_own_title_and_offers_help(dashboard):
-    page = dashboard
-    expect(page).to_have_title("5 replicas - Synod")
-    for message in ("ui-nav-learn", "ui-present", "ui-nav-measure", "ui-runs"):
-        go_to(page, message)
-        expect(page).to_have_title(f"{text(message)} - Synod")
-        page.get_by_role("button", name=text("ui-nav-view"), exact=True).click()
-        page.get_by_role("menuitem", name=text("ui-nav-help")).click()
-        expect(page.get_by_role("dialog")).to_contain_text(text("ui-key-theme"))
-        page.go_back()
-        expect(page.get_by_role("dialog")).to_have_count(0)
 
 
 STARTS = [

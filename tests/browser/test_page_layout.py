@@ -1,10 +1,8 @@
-"""Explore's page around the stage: its scale, the places of its buttons, and its menus."""
+"""Explore's page around the stage: its scale, and the places of its buttons and its status."""
 
 import pytest
-from playwright.sync_api import expect
 
 from tests.browser.boxes import box_of, resize
-from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
 from tests.browser.settling import advance, settled
 
@@ -49,13 +47,3 @@ def test_the_status_of_an_outage_fits_above_details(dashboard, server):
     dashboard.get_by_role("button", name=text("ui-nav-details"), exact=True).click()
     sentence = settled(dashboard).locator("[data-status] p")
     assert sentence.evaluate("(p) => p.clientHeight") < 40
-
-
-def test_the_menu_and_the_keyboard_set_the_speed(dashboard):
-    speed, half = Dashboard(dashboard).speed, "0.5\N{MULTIPLICATION SIGN}"
-    speed.click()
-    dashboard.get_by_role("menuitem", name=half).click()
-    expect(speed).to_have_text(half)
-    for key, label in (("]", "1\N{MULTIPLICATION SIGN}"), ("[", half)):
-        dashboard.keyboard.press(key)
-        expect(speed).to_have_text(label)

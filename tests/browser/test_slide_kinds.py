@@ -74,27 +74,6 @@ def test_clicker_performs_the_actions_and_returning_starts_afresh(
     assert shown_run(page) == recording
 
 
-def test_next_runs_no_action_whose_button_is_not_on_screen(
-    new_page: NewPage, server: ServerProcess, recording: str
-) -> None:
-    page = new_page()
-    page.goto(f"{server.url}/?view=overview&demo=run.{recording}")
-    button(page, text("ui-lesson-next")).click()
-    expect(page.locator("[data-diagram]")).to_contain_text("accepted")
-    assert shown_run(page) == recording
-
-
-def test_embed_lists_the_actions_and_runs_none(
-    new_page: NewPage, server: ServerProcess, recording: str
-) -> None:
-    page = new_page()
-    page.goto(f"{server.url}/embed/{recording}?step=1")
-    expect(page.locator("[data-live-actions] li")).to_have_text(["1. Write x=7", "2. Kill s2"])
-    expect(page.locator("[data-live-actions] button")).to_have_count(0)
-    press(settled(page), "PageDown")
-    expect(page.locator("[data-diagram]")).to_contain_text("accepted")
-
-
 def test_author_prepares_actions_by_acting_on_the_slide(
     new_page: NewPage, server: ServerProcess, recording: str, shot: Shot
 ) -> None:

@@ -56,6 +56,15 @@ async function list(routes = {}, driver = true) {
 }
 
 describe('the list', () => {
+  it("marks the viewer's own cluster", async () => {
+    ownCluster.choose('b');
+    onTestFinished(() => ownCluster.choose(''));
+    await list();
+    expect(['a', 'b'].filter((run) => shown(`[data-run=${run}]`).includes(ui('runs-own-cluster')))).toEqual([
+      'b',
+    ]);
+  });
+
   it.each([
     [{ runs: [] }, 'No recorded runs yet.'],
     [refusal(), 'Refused.'],
