@@ -1,4 +1,4 @@
-"""A lecturer and two students on `synod class`, and whose run the header says it is."""
+"""A lecturer and two students on `synod class`."""
 
 from __future__ import annotations
 
@@ -18,7 +18,6 @@ from tests.browser.boxes import box_of, resize
 from tests.browser.conftest import PATIENT, NewPage, Shot
 from tests.browser.header import go_to
 from tests.browser.messages import pattern, text
-from tests.browser.settling import pause, settled
 from tests.support.accessibility import axe_violations
 from tests.support.server import ROOT, ServerProcess
 
@@ -31,6 +30,8 @@ pytestmark = pytest.mark.console_errors(
     "ERR_(EMPTY_RESPONSE|CONTENT_LENGTH_MISMATCH|INCOMPLETE_CHUNKED_ENCODING|SOCKET_NOT_CONNECTED)",
 )
 FIRST_LESSON = "Nodes, messages and failures"
+ANA = "Ana Maria de la Cruz"
+"""Long enough to crowd the header."""
 QUESTION_STEP = 6
 """The first lesson's first question, whose first option is wrong."""
 Open = Callable[[str], Page]
@@ -151,7 +152,7 @@ class Lecture:
         row.get_by_role("button", name=text("ui-owner-action-project")).click()
         expect_owner(self.ana, text("ui-owner-you-projected"))
         self.ben.context.set_offline(False)
-        expect_owner(self.ben, view_only(text("ui-owner-student", name="Ana")))
+        expect_owner(self.ben, view_only(text("ui-owner-student", name=ANA)))
         button(self.lecturer, "ui-owner-action-unproject").click()
         expect_owner(self.ben, view_only(text("ui-owner-lecturer")))
         go_to(self.lecturer, "ui-nav-explore")
@@ -198,6 +199,7 @@ class Lecture:
         button(self.lecturer, "audience-ask-class").click()
         vote(self.ben, 1)
         self.lecturer.get_by_role("button", name=text("audience-close-voting"), exact=True).click()
+        expect(self.lecturer.locator(".tally li em")).to_contain_text(["0", "1"])
         button(self.ben, "audience-do-exercise").click()
         column = self.ben.locator(".column")
         leader = self.ben.locator("[data-state=leader]").get_attribute("data-replica")
@@ -250,7 +252,7 @@ class Lecture:
 @pytest.fixture
 def lecture(class_server: ServerProcess, open_page: Open, shot: Shot) -> Lecture:
     lecturer_link, join_link = links(class_server)
-    ana, ben = join(open_page, join_link, "Ana"), join(open_page, f"{join_link}?theme=dark", "Ben")
+    ana, ben = join(open_page, join_link, ANA), join(open_page, f"{join_link}?theme=dark", "Ben")
     resize(ben, 390, 780)
     return Lecture(class_server, open_page(lecturer_link), ana, ben, shot)
 
@@ -278,13 +280,13 @@ def test_whole_class_with_one_join(lecture: Lecture) -> None:
     )
     rows = csv.DictReader(exported.decode("utf-8-sig").splitlines())
     assert {row["name"]: [int(row[column]) for column in columns] for row in rows} == {
-        "Ana": [2, 1, 0, 0],
+        ANA: [2, 1, 0, 0],
         "Ben": [3, 1, 1, 1],
     }
 
 
 def hand_over(computer: Page, name: str, shot: Shot) -> None:
-    """Join as the next student, while the previous one has left a second tab open."""
+    """Join as the next student, while the previous one has left a second tab open. Back does not undo it."""
     forgotten = computer.context.new_page()
     forgotten.goto(computer.url)
     expect_step(forgotten, QUESTION_STEP)
@@ -295,10 +297,14 @@ def hand_over(computer: Page, name: str, shot: Shot) -> None:
     for tab in (computer, forgotten):
         expect(tab.get_by_role("heading", level=1)).to_have_text(text("ui-class-welcome", name=name))
     forgotten.close()
+    student = computer.locator("body").get_attribute("data-student") or ""
+    computer.go_back()
+    expect(computer.locator(".student .name")).to_have_text(name)
+    expect(computer.locator("body")).to_have_attribute("data-student", student)
 
 
 @pytest.mark.console_errors("status of (401|403)")
-def test_next_student_on_a_shared_computer_starts_without_answers(
+def test_two_students_share_a_computer_and_the_lecturer_has_two_tabs(
     class_server: ServerProcess, open_page: Open, shot: Shot
 ) -> None:
     lecturer_link, join_link = links(class_server)
@@ -323,79 +329,23 @@ def test_next_student_on_a_shared_computer_starts_without_answers(
     lecturer.goto(question)
     button(lecturer, "audience-ask-class").click()
     expect(lecturer.get_by_text(text("audience-votes", votes=1))).to_be_visible()
-    vote(computer, 1)
-    shot(computer, "class-shared-second")
-    lecturer.get_by_role("button", name=text("audience-close-voting"), exact=True).click()
-    expect(lecturer.locator(".tally li em")).to_contain_text(["1", "1"])
-    shot(lecturer, "class-shared-tally")
-    students = lecturer.request.get(f"{api}/class/students").json()["students"]
-    assert [(row["name"], *row["answers"].values()) for row in students] == [("Ana", 0), ("Ben", 1)]
-
-
-def test_back_button_does_not_lead_to_the_previous_students_page(
-    class_server: ServerProcess, open_page: Open
-) -> None:
-    computer = join(open_page, links(class_server)[1], "Ana")
-    expect(button(computer, "ui-class-open-sandbox")).to_be_visible()
-    computer.goto(urljoin(computer.url, "/learn"))
-    computer.get_by_role("link", name=text("audience-not-you")).click()
-    computer.get_by_label(text("ui-class-name")).fill("Ben")
-    button(computer, "ui-class-join").click()
-    expect(computer.get_by_role("heading", level=1)).to_have_text(text("ui-class-welcome", name="Ben"))
-    ben = computer.locator("body").get_attribute("data-student") or ""
-    computer.go_back()
-    expect(computer.locator(".student .name")).to_have_text("Ben")
-    expect(computer.locator("body")).to_have_attribute("data-student", ben)
-
-
-def ask_first_question(server: ServerProcess, open_page: Open) -> tuple[Page, Page]:
-    """Return the lecturer, and a student on a small laptop who is at the question of the open poll."""
-    lecturer_link, join_link = links(server)
-    ana, lecturer = join(open_page, join_link, "Ana"), open_page(lecturer_link)
-    expect(button(ana, "ui-class-open-sandbox")).to_be_visible()
-    resize(ana, 1366, 650)
-    for page in (ana, lecturer):
-        page.goto(urljoin(join_link, f"/?lesson=parts&step={QUESTION_STEP}"))
-        expect_step(page, QUESTION_STEP)
-    button(lecturer, "audience-ask-class").click()
-    expect(ana.get_by_text(text("audience-lesson-held"))).to_be_visible()
-    return lecturer, ana
-
-
-def test_no_copy_is_suggested_while_a_poll_forbids_it(class_server: ServerProcess, open_page: Open) -> None:
-    lecturer_link, join_link = links(class_server)
-    ana, lecturer = join(open_page, join_link, "Ana"), open_page(lecturer_link)
-    lecturer.get_by_role("button", name=text("ui-pause"), exact=True).click()
-    play = ana.get_by_role("button", name=text("ui-play"), exact=True)
-    expect(button(ana, "ui-class-open-sandbox")).to_be_visible()
-    ana.goto(urljoin(join_link, "/"))
-    open_class(lecturer, "audience-ask-class")
-    button(lecturer, "question-decided").click()
-    expect(play).to_have_attribute("title", text("ui-actions-disabled-during-poll"))
-    lecturer.get_by_role("button", name=text("audience-close-voting"), exact=True).click()
-    expect(play).to_have_attribute("title", text("ui-actions-disabled-not-yours"))
-
-
-def test_poll_leaves_the_whole_lesson_in_view(class_server: ServerProcess, open_page: Open) -> None:
-    _, ana = ask_first_question(class_server, open_page)
-    settled(ana)
-    bar, lesson = (box_of(ana.locator(part)) for part in (".class-bar", ".lesson-view"))
+    expect(computer.get_by_text(text("audience-lesson-held"))).to_be_visible()
+    bar, lesson = (box_of(computer.locator(part)) for part in (".class-bar", ".lesson-view"))
     assert (lesson["y"], lesson["y"] + lesson["height"]) == pytest.approx((bar["height"], 650), abs=1)
 
-
-def test_lecturers_second_tab_leaves_a_poll_open_until_it_takes_the_class(
-    class_server: ServerProcess, open_page: Open
-) -> None:
-    lecturer, ana = ask_first_question(class_server, open_page)
+    # A second tab leaves the poll open until it takes the class.
     second = lecturer.context.new_page()
-    second.goto(urljoin(lecturer.url, f"/?lesson=parts&step={QUESTION_STEP + 1}"))
+    second.goto(urljoin(join_link, f"/?lesson=parts&step={QUESTION_STEP + 1}"))
     expect(second.get_by_text(text("audience-elsewhere"))).to_be_visible()
     expect_step(second, QUESTION_STEP + 1)
-    vote(ana, 0)
-    expect(lecturer.get_by_text(text("audience-votes", votes=1))).to_be_visible()
+    vote(computer, 1)
+    shot(computer, "class-shared-second")
+    expect(lecturer.get_by_text(text("audience-votes", votes=2))).to_be_visible()
     button(second, "audience-bring-here").click()
-    expect(poll(ana)).to_contain_text(pattern("audience-wrong", option=...))
+    expect(poll(computer)).to_contain_text(text("audience-right"))
     expect(lecturer.get_by_text(text("audience-elsewhere"))).to_be_visible()
+    students = lecturer.request.get(f"{api}/class/students").json()["students"]
+    assert [(row["name"], *row["answers"].values()) for row in students] == [("Ana", 0), ("Ben", 1)]
 
 
 # A follower's request may be on its way when the run is withdrawn.
@@ -444,24 +394,8 @@ def test_lecturer_shows_shares_and_withdraws_a_file(lecture: Lecture) -> None:
         expect_owner(student, view_only(text("ui-owner-lecturer")))
     assert ben.request.get(f"{api}/runs/{run}").status == 403
 
-
-def test_header_tells_the_shared_cluster_from_a_copy(page: Page, server: ServerProcess) -> None:
-    page.goto(server.url)
-    expect_owner(page, text("ui-owner-shared"))
-    page.get_by_title(text("ui-design-title")).click()
-    button(page, "ui-owner-action-copy").click()
-    expect_owner(page, text("ui-owner-you"))
-    pause(page, server)
-
-
-def test_notice_does_not_stretch_a_crowded_header(class_server: ServerProcess, open_page: Open) -> None:
-    lecturer_link, join_link = links(class_server)
-    ana, lecturer = join(open_page, join_link, "Ana Maria de la Cruz"), open_page(lecturer_link)
-    expect_owner(lecturer, text("audience-on-screen"))
-    sandbox = ana.request.post(urljoin(ana.url, "/api/v1/class/sandbox")).json()["run"]
-    ana.close()
-    resize(lecturer, 1366, 650)
-    lecturer.goto(urljoin(lecturer.url, f"/r/{sandbox}"))
+    # A notice does not stretch the header, although it names a student.
+    lecturer.goto(urljoin(api, f"/r/{sandbox}"))
     height = box_of(lecturer.get_by_role("banner"))["height"]
     lecturer.locator("footer").get_by_role("button", name=text("ui-transport-more"), exact=True).click()
     lecturer.get_by_role("menuitem", name=text("ui-branch-here")).click()

@@ -296,7 +296,7 @@ def test_watchers_may_not_drive(tmp_path: Any) -> None:
             run = msgspec.json.decode(response.read())["default"]
         watcher = ViewerClient(server.url, run, "watch-token").connect()
         joined = watcher.join()
-        assert (joined["ok"], joined["driver"]) == (True, False)
+        assert (joined["ok"], joined["driver"], joined["access"]["whose"]) == (True, False, "default")
         for event, params in (
             ("command", {"run": run, "id": "x", "command": {"type": "kill-node", "node": "s1"}}),
             ("pace", {"run": run, "playing": False}),

@@ -3,16 +3,19 @@ import { flushSync } from 'svelte';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { wonChallenges, addWin } from '../challenges/wins';
 import type { LessonModel } from '../contract/rest.gen';
-import { formatMessage } from '../i18n';
+import { formatMessage, ui } from '../i18n';
 import { countAnswer, scoreOf } from '../learn/practice';
 import { counterexamples } from '../page/counterexamples';
 import { course } from '../talks/player/course.svelte';
 import LessonText from '../talks/player/LessonText.svelte';
 import { addCompleted, addProgress, loadCompleted, loadProgress } from '../talks/player/progress';
-import { openPage, settle, shown } from '../page/component.testing';
+import { attributes, openPage, settle, shown } from '../page/component.testing';
+import Playback from '../stage/timeline/Playback.svelte';
 import type { AudienceQuestion } from '../wire/audience';
 import { getJson } from '../wire/rest';
+import { Member } from './audience/member.svelte';
 import { syncPoll, syncProgress } from './lesson_sync.svelte';
+import StudentBar from './StudentBar.svelte';
 
 function signIn(student: string): void {
   document.body.dataset.student = student;
@@ -104,6 +107,20 @@ it('holds the lesson at its question while the poll is open, and then returns', 
   held[2] = 0;
   await poll('going');
   expect([course.view?.step, course.answers]).toEqual([4, { 1: 0 }]);
+});
+
+it.each([
+  ['open', 'actions-disabled-during-poll'],
+  ['closed', 'actions-disabled-not-yours'],
+])('says why a student cannot play the run of a poll that is %s', async (state, reason) => {
+  const { app, show } = await openPage({ 'GET /class': { finished_lessons: [], answers: {} } });
+  const asked = { id: 'first', question: 'decided', state, options: [], fields: {} };
+  const member = Object.assign(new Member(''), { snapshot: { screen: { run: 'home' }, asked } });
+  vi.spyOn(Member, 'ofClass').mockReturnValue(member);
+  Object.assign(app, { driver: false, isStudent: true });
+  await show(StudentBar);
+  await show(Playback);
+  expect(attributes('button[title]', 'title')).toContain(ui(reason));
 });
 
 it('does not report a planted bug as a lesson', async () => {
