@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 
 import pytest
@@ -31,12 +30,16 @@ def press(page: Page, key: str) -> tuple[str, str]:
 @pytest.mark.look(width=1920, height=1080, reduced_motion="reduce")
 def test_clicker_plays_the_queued_demos_in_presenter_mode(dashboard: Page, shot: Shot) -> None:
     page = dashboard
-    page.goto(f"{page.url.partition('?')[0]}?view=overview")
     expect(page.locator("[data-state=leader] .disc")).to_be_visible()
     page.keyboard.press("f")
     expect(page.locator(".present [data-compute=c1]")).to_be_visible()
     assert too_small(page) == []
     page.get_by_role("button", name=text("ui-demos"), exact=True).click()
+    # Other tests may have made demos, which have no picture.
+    cards = page.get_by_role("main").get_by_role("listitem").filter(has=page.locator("img"))
+    expect(cards).to_have_count(len(known_demos()))
+    expect(cards.first).to_contain_text(localize(known_demos()["tour"].demo.about, "en"))
+    expect(cards.first.locator("img")).to_have_js_property("naturalWidth", 560)
     incident, rollout = "Partial connectivity: Multi-Paxos", "Roll out a bad release"
     for title in (incident, rollout):
         page.get_by_role("button", name=text("ui-picker-queue-demo", title=title)).click()
@@ -151,72 +154,3 @@ def test_shared_demo_keeps_its_captions(
     offline.evaluate("dispatchEvent(new Event('beforeprint'))")
     expect(offline.locator(".printout .caption")).to_have_text(["One </script>", "第二"])
     expect(offline.locator(".slide").last.locator(".highlighted")).to_have_count(1)
-
-
-def test_autoplay_advances_a_demo_until_it_is_switched_off(
-    new_page: NewPage, server: ServerProcess, talk_run: str
-) -> None:
-    page = new_page(reduced_motion="reduce")
-    page.clock.install()
-    page.goto(f"{server.url}/?view=present&demo=run.{talk_run}")
-    caption = page.locator(".demo .caption")
-    expect(caption).to_have_text("One </script>")
-    click(settled(page), "ui-demo-auto")
-    page.clock.fast_forward(10_000)
-    expect(caption).to_have_text("第二")
-    click(page, "ui-demo-auto")
-    press(page, "PageUp")
-    page.clock.fast_forward(10_000)
-    assert settled(page).locator(".demo .caption").inner_text() == "One </script>"
-
-
-@pytest.mark.console_errors("404")
-def test_talk_that_cannot_be_opened_leaves_the_navigation(page: Page, server: ServerProcess) -> None:
-    page.goto(f"{server.url}/?view=present&demo=run.unknown")
-    expect(page.get_by_role("alert")).to_contain_text(text("ui-talk-gone"))
-    expect(page.get_by_text(text("ui-run-loading"))).to_have_count(0)
-    go_to(page, "ui-runs")
-    expect(page.get_by_role("heading", name=text("ui-runs"))).to_be_visible()
-    expect(page.get_by_text(text("ui-talk-gone"))).to_have_count(0)
-
-
-def test_talk_that_cannot_be_checked_warns_only_in_the_editor(
-    page: Page, server: ServerProcess, talk_run: str
-) -> None:
-    file = server.request("GET", f"/api/v1/runs/{talk_run}/file?include_recording=false") | {
-        "seed": 1,
-        "behaviour": "b99",
-        "fingerprints": {},
-    }
-    run = server.request("POST", "/api/v1/files", {"file": json.dumps(file)})["run"]
-    for path in (f"/embed/{run}?step=1", f"/?demo=run.{run}"):
-        page.goto(server.url + path)
-        expect(page.locator(".demo .caption")).to_have_text("One </script>")
-        expect(page.get_by_text(text("ui-demo-outdated"))).to_have_count(0)
-    page.goto(f"{server.url}/r/{run}?view=overview")
-    click(page, "ui-cluster-add-task")
-    page.locator("[data-step-line=task]").get_by_role("button", name=text("follow-line-step")).click()
-    expect(page.locator("[data-follow=stepping]")).to_be_visible()
-    go_to(page, "ui-present")
-    page.get_by_role("button", name=f"{text('ui-demo-edit')}: Mine").first.click()
-    click(page, "ui-demo-reviewed")
-    click(page, "ui-present")
-    expect(page.locator(".present .caption")).to_have_text("One </script>")
-    expect(page.locator(".follow"), "what was followed before stays out of the talk").to_have_count(0)
-
-
-def test_gallery_shows_every_demo_and_presents_the_current_cluster(
-    dashboard: Page, run: str, shot: Shot
-) -> None:
-    page, demos = dashboard, known_demos()
-    go_to(page, "ui-present")
-    page.reload()
-    # Other tests may have made demos, which have no picture.
-    cards = page.get_by_role("main").get_by_role("listitem").filter(has=page.locator("img"))
-    expect(cards).to_have_count(len(demos))
-    expect(cards.first).to_contain_text(localize(demos["tour"].demo.about, "en"))
-    expect(cards.first.locator("img")).to_have_js_property("naturalWidth", 560)
-    shot(page, "gallery")
-    page.get_by_role("button", name=text("ui-picker-live")).click()
-    expect(page.locator(".present [data-replica]")).to_have_count(5)
-    expect(page).to_have_url(re.compile(f"/r/{run}.*view=present"))

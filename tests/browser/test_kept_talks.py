@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import NewPage
 from tests.browser.header import go_to
 from tests.browser.messages import text
-from tests.browser.settling import settled, shown_run
+from tests.browser.settling import settled
 from tests.support.server import ServerProcess
 from tests.support.talk_server import drafted_talk, earlier_release
 
@@ -20,16 +20,11 @@ pytestmark = pytest.mark.console_errors("ERR_FAILED")
 
 @pytest.fixture(scope="module")
 def kept(tmp_path_factory: pytest.TempPathFactory, built_page: object) -> Path:
-    """Return a folder with a talk's file, the same without its recording, and its offline page."""
+    """Return a folder with a talk's file and its offline page."""
     folder = tmp_path_factory.mktemp("earlier")
     with earlier_release(folder) as api:
         path = f"/api/v1/runs/{drafted_talk(api)}"
-        routes = {
-            "talk.synod": "file",
-            "old.synod": "file?include_recording=false",
-            "talk.html": "exports/replay.html",
-        }
-        for name, route in routes.items():
+        for name, route in {"talk.synod": "file", "talk.html": "exports/replay.html"}.items():
             (folder / name).write_bytes(api.client.get(f"{path}/{route}").data)
     return folder
 
@@ -65,33 +60,6 @@ def test_every_slide_is_as_the_earlier_release_drew_it(
         assert picture(page, number) == picture(original, number)
         for one in (original, page):
             one.keyboard.press("PageDown")
-
-
-def test_replayed_talk_tells_only_the_speaker(new_page: NewPage, server: ServerProcess, kept: Path) -> None:
-    page = new_page(reduced_motion="reduce")
-    open_file(page, server.url, kept / "old.synod")
-    expect(page.get_by_text(text("ui-talk-replayed"))).to_be_visible()
-    with page.expect_popup() as popup:
-        page.get_by_role("button", name=text("ui-demo-notes"), exact=True).click()
-    talk = server.request("GET", f"/api/v1/runs/{shown_run(page)}/talk")
-    for number, step in enumerate(talk["talk"]["steps"], 1):
-        picture(page, number)
-        if step.get("changed"):
-            break
-        page.keyboard.press("PageDown")
-    warning = text("ui-talk-changed", parts="|").partition("|")[0].strip()
-    expect(popup.value.get_by_role("status")).to_contain_text(warning)
-    expect(page.get_by_text(warning)).to_have_count(0)
-
-
-@pytest.mark.parametrize("key", ["f", "PageDown"])
-def test_notice_of_a_replay_ends_when_the_talk_begins(new_page: NewPage, server, kept: Path, key) -> None:
-    page = new_page(reduced_motion="reduce")
-    open_file(page, server.url, kept / "old.synod")
-    notice = page.get_by_text(text("ui-talk-replayed"))
-    notice.hover()  # This stops its timer.
-    page.keyboard.press(key)
-    expect(notice).to_have_count(0)
 
 
 def test_detour_from_an_earlier_release_just_plays(

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import io
 import json
 import re
-from base64 import b64encode
 from pathlib import Path
 from typing import Any
 
@@ -51,22 +49,16 @@ SEND_FILE = """(target, [type, name, mimeType, bytes]) => {
 }"""
 
 
-def make_talk(server: ServerProcess, *steps: dict[str, Any], image: str = "") -> str:
+def make_talk(server: ServerProcess, *steps: dict[str, Any]) -> str:
     run = server.create_run(scenario="explore", playing=False)
     server.play_to(run, 3)
-    talk = {"title": "Seminar", "steps": steps, "images": {"a": image or image_url()}}
+    talk = {"title": "Seminar", "steps": steps, "images": {"a": image_url()}}
     return str(server.request("POST", f"/api/v1/runs/{run}/talks", {"talk": talk})["recording"])
 
 
 def present(page: Page, server: ServerProcess, recording: str) -> Page:
     page.goto(f"{server.url}/?view=present&demo=run.{recording}")
     expect(page.locator(".slide")).to_be_visible()
-    return settled(page)
-
-
-def edit(page: Page, server: ServerProcess, recording: str) -> Page:
-    present(page, server, recording).get_by_role("button", name=text("ui-demo-edit")).press("Enter")
-    expect(page.locator(".editor")).to_be_visible()
     return settled(page)
 
 
@@ -119,22 +111,7 @@ def test_rich_slide_is_presented_embedded_exported_and_printed(
     expect_rich_slide(page, ".printout .slide")
 
 
-def test_talk_without_markdown_does_not_load_it(
-    new_page: NewPage, server: ServerProcess, tmp_path: Path
-) -> None:
-    page, urls = new_page(), []
-    page.on("request", lambda request: urls.append(request.url))
-    present(page, server, make_talk(server, {"at_us": 0, "caption": "**Plain** $x$"}))
-    expect(page.locator(".caption")).to_have_text("**Plain** $x$")
-    share(page)
-    assert 'id="enclosed-markdown"' not in offline_page(page, tmp_path).read_text("utf-8")
-    assert [url for url in urls if "markdown" in url] == []
-
-
-def test_editor_shows_the_source_while_typing_and_warns_of_overflow(
-    new_page: NewPage, server: ServerProcess
-) -> None:
-    page = edit(new_page(), server, make_talk(server, TEXT_SLIDE))
+def expect_source_while_typing_and_a_warning_of_overflow(page: Page) -> None:
     field, warning = (
         page.get_by_label(text("slide-text"), exact=True),
         page.get_by_text(text("slide-overflows")),
@@ -147,11 +124,7 @@ def test_editor_shows_the_source_while_typing_and_warns_of_overflow(
         expect(warning).to_be_visible(visible=overflows)
 
 
-def test_picture_is_pasted_dropped_or_chosen_and_a_bad_file_changes_nothing(
-    new_page: NewPage, server: ServerProcess
-) -> None:
-    recording = make_talk(server, STAGE_SLIDE)
-    page = edit(new_page(), server, recording)
+def paste_drop_and_choose_a_picture(page: Page) -> None:
     picture, stage = page.locator(".stage img"), page.locator(".stage")
     stage.evaluate(SEND_FILE, ["paste", "a.png", "image/png", list(image_file())])
     expect(page.get_by_label(text("slide-image-description"))).to_be_focused()
@@ -160,44 +133,33 @@ def test_picture_is_pasted_dropped_or_chosen_and_a_bad_file_changes_nothing(
     expect(picture).to_have_js_property("naturalWidth", 50)
     for name, kind, data, error in (
         ("wide.jpg", "image/jpeg", image_file("jpeg", (4_000, 100)), ""),
-        ("a.gif", "image/gif", image_file("gif"), "slide-image-type"),
         ("broken.png", "image/png", b"not a picture", "slide-image-type"),
-        ("large.png", "image/png", image_file().ljust(20_000_001), "slide-image-large"),
     ):
         with page.expect_file_chooser() as chooser:
             page.get_by_role("button", name=text("slide-image-replace")).press("Enter")
         chooser.value.set_files({"name": name, "mimeType": kind, "buffer": data})
         if error:
-            expect(page.get_by_text(text(error, name=name, most=20))).to_be_visible()
+            expect(page.get_by_text(text(error, name=name))).to_be_visible()
         expect(picture).to_have_js_property("naturalWidth", 1_920)
-    settled(page)
-    talk = server.request("GET", f"/api/v1/runs/{recording}/talk")["talk"]
-    assert [step.get("image") for step in talk["steps"]] == [
-        None,
-        {"id": next(iter(talk["images"])), "description": "A ring"},
-    ]
 
 
-def test_editor_keeps_its_slide_after_a_reload_and_names_files_after_the_talk(
-    new_page: NewPage, server: ServerProcess
-) -> None:
-    page = edit(new_page(), server, make_talk(server, TEXT_SLIDE, STAGE_SLIDE))
+def test_slides_are_edited_and_kept_across_a_reload(new_page: NewPage, server: ServerProcess) -> None:
+    recording = make_talk(server, TEXT_SLIDE, STAGE_SLIDE)
+    page = present(new_page(), server, recording)
+    page.get_by_role("button", name=text("ui-demo-edit")).press("Enter")
+    expect_source_while_typing_and_a_warning_of_overflow(settled(page))
     page.get_by_role("option").last.click()
     settled(page).reload()
     expect(page.locator(".stage .slide")).to_have_attribute("data-slide", "2")
-    share(page)
+    paste_drop_and_choose_a_picture(settled(page))
+    share(settled(page))
+    talk = server.request("GET", f"/api/v1/runs/{recording}/talk")["talk"]
+    image = {"id": next(iter(talk["images"])), "description": "A ring"}
+    assert [step.get("image") for step in talk["steps"]] == [None, None, image]
     for kind in ("HTML", ".synod"):
         with page.expect_download() as saved:
             page.get_by_role("link", name=kind).click()
         assert saved.value.suggested_filename == "Seminar." + kind.lower().lstrip(".")
-
-
-def test_link_says_that_it_leaves_out_pictures(new_page: NewPage, server: ServerProcess) -> None:
-    Image.effect_noise((400, 300), 64).save(noise := io.BytesIO(), "png")
-    image = f"data:image/png;base64,{b64encode(noise.getvalue()).decode()}"
-    page = present(new_page(), server, make_talk(server, RICH_SLIDE, image=image))
-    share(page)
-    expect(page.get_by_text(text("ui-share-link-no-images"))).to_be_visible()
 
 
 @pytest.mark.patient

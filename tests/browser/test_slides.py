@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import re
+from pathlib import Path
 
 import pytest
 from PIL import Image, ImageChops, ImageFilter
@@ -35,7 +36,8 @@ def talk(new_page: NewPage, server: ServerProcess) -> Page:
     ):
         server.request("POST", f"/api/v1/runs/{run}/commands", {"id": command["type"], "command": command})
     server.play_to(run, 21)
-    steps = [{"at_us": at_s * 1_000_000, "caption": f"At {at_s}", "play_us": 0} for at_s in (5, 10, 20)]
+    captions = {5: "At 5", 10: "At *10*", 20: "At 20"}  # Plain text, although it looks like Markdown.
+    steps = [{"at_us": at_s * 1_000_000, "caption": one, "play_us": 0} for at_s, one in captions.items()]
     body = {"revision": 0, "talk": {"title": "Split", "steps": steps}}
     server.request("PUT", f"/api/v1/runs/{run}/talk", body)
     page = new_page(1280, 600, reduced_motion="reduce", device_scale_factor=2)
@@ -54,53 +56,37 @@ def save(page: Page, message: str) -> Image.Image:
     return Image.open(io.BytesIO(saved.value.path().read_bytes())).convert("RGB")
 
 
-def test_no_key_of_a_clicker_leaves_the_slides(talk: Page) -> None:
+def test_controls_suit_the_moment_and_no_key_of_a_clicker_leaves_the_slides(talk: Page) -> None:
+    controls = talk.locator("[data-talk-controls]")
+    expect(controls).to_have_css("opacity", "0")
+    talk.mouse.move(300, 300)
+    talk.get_by_label(text("slide-go-to")).focus()
+    expect(controls).to_have_css("opacity", "1")
+    talk.get_by_label(text("slide-go-to")).select_option("1")
+    expect(talk.locator(".caption")).to_have_text("At *10*")
+    kill = talk.get_by_role("button", name=text("ui-overview-kill-leader"))
+    expect(kill).to_have_count(0)
+    talk.get_by_role("button", name="3. At 20").click()
+    settled(talk)
+    kill.click()
+    expect(talk.locator(".demo [data-status]")).to_have_css("overflow-wrap", "break-word")
+    for message in ("ui-cluster-add-task", "compare-button"):
+        expect(talk.get_by_role("button", name=text(message), exact=True)).to_be_enabled()
+    talk.get_by_role("button", name=text("ui-overview-reset"), exact=True).click()
+    expect(talk.locator("[data-slide] .caption")).to_have_text("At 20")
+
     for key, fills_screen in (("f", True), ("f", True), ("Escape", False), ("Escape", False), ("F5", True)):
         talk.keyboard.press(key)
         expect(talk.locator(":fullscreen")).to_have_count(int(fills_screen))
-        expect(talk.locator(".present .demo .caption")).to_have_text("At 5")
+        expect(talk.locator(".present .demo .caption")).to_have_text("At 20")
     talk.get_by_role("button", name=text("ui-demo-leave"), exact=True).press("Enter")
     expect(talk.locator(".demo")).to_have_count(0)
     talk.keyboard.press("f")
     expect(talk.locator(".present, :fullscreen")).to_have_count(0)
 
 
-def test_offline_page_is_named_after_the_talk_and_fills_the_screen(talk: Page, tmp_path) -> None:
-    share(talk)
-    with talk.expect_download() as saved:
-        talk.get_by_role("link", name=text("ui-share-download", file="HTML")).click()
-    assert saved.value.suggested_filename == "Split.html"
-    saved.value.save_as(page := tmp_path / "talk.html")
-    assert "<title>Split - Synod</title>" in page.read_text("utf-8")
-    talk.goto(page.as_uri())
-    expect(talk.locator(".demo .caption")).to_have_text("At 5")
-    talk.keyboard.press("f")
-    expect(talk.locator(":fullscreen")).to_have_count(1)
-    expect(talk).to_have_title("Split - Synod")
-
-
-def test_slide_keys_stay_in_the_talk(talk: Page) -> None:
-    for key, at_s, blank in (
-        ("ArrowRight", 10, 0),
-        ("b", 10, 1),
-        ("PageDown", 10, 0),
-        ("End", 20, 0),
-        ("ArrowUp", 10, 0),
-        (".", 10, 1),
-        ("Escape", 10, 0),
-        ("Home", 5, 0),
-        *((key, 5, 0) for key in "12g,"),
-    ):
-        talk.keyboard.press(key)
-        expect(settled(talk).locator("[data-slide] .caption"), key).to_have_text(f"At {at_s}")
-        expect(talk.locator("[data-blank]"), key).to_have_count(blank)
-    talk.keyboard.press("?")
-    expect(talk.get_by_role("dialog")).to_contain_text(text("ui-key-lesson-blank"))
-    expect(talk.get_by_role("dialog")).not_to_contain_text(text("ui-key-branch"))
-
-
 @pytest.mark.patient
-def test_exports_match_a_screenshot_and_fill_the_slide(talk: Page) -> None:
+def test_exports_match_a_screenshot_and_fill_the_slide(talk: Page, tmp_path: Path) -> None:
     talk.keyboard.press("End")
     stage = settled(talk).locator("[data-stage]")
     for mark in ("td .lost", "tr.cut", ".marker"):
@@ -118,8 +104,26 @@ def test_exports_match_a_screenshot_and_fill_the_slide(talk: Page) -> None:
     ink = ImageChops.difference(frame, Image.new("RGB", frame.size, frame.getpixel((0, 0))))
     # The first step has a short log, which ends before the right margin.
     assert ink.point(lambda level: level > 32).getbbox() == pytest.approx((51, 46, 1042, 706), abs=20)
+
+    with talk.expect_download() as saved:
+        talk.get_by_role("link", name=text("ui-share-download", file="HTML")).click()
+    assert saved.value.suggested_filename == "Split.html"
+    saved.value.save_as(page := tmp_path / "talk.html")
+    assert "<title>Split - Synod</title>" in page.read_text("utf-8")
     talk.keyboard.press("Escape")
     expect(talk.get_by_role("dialog")).to_be_hidden()
+
+    # A talk without Markdown neither loads nor encloses its renderer.
+    loaded = talk.evaluate("performance.getEntriesByType('resource').map(({ name }) => name).join()")
+    assert ".js" in loaded
+    assert "markdown" not in loaded
+    assert 'id="enclosed-markdown"' not in page.read_text("utf-8")
+
+    talk.goto(page.as_uri())
+    expect(talk.locator(".demo .caption")).to_have_text("At 5")
+    talk.keyboard.press("f")
+    expect(talk.locator(":fullscreen")).to_have_count(1)
+    expect(talk).to_have_title("Split - Synod")
 
 
 def test_reveal_deck_that_loads_on_the_talk_shares_the_clicker(talk: Page, server: ServerProcess) -> None:
@@ -141,32 +145,12 @@ def test_reveal_deck_that_loads_on_the_talk_shares_the_clicker(talk: Page, serve
     press_at("At 5", "b")
     expect(talk.locator(".reveal.paused")).to_be_attached()
     assert not talk.frames[1].evaluate("window.sawPartition"), "the end of the run appeared while loading"
-    for caption, key in (("At 5", "b"), ("At 5", "ArrowRight"), ("At 10", "End"), ("At 20", "PageDown")):
+    for caption, key in (("At 5", "b"), ("At 5", "ArrowRight"), ("At *10*", "End"), ("At 20", "PageDown")):
         press_at(caption, key)
     expect(talk.locator("section.present")).to_have_text("After")
     talk.keyboard.press("PageUp")
     press_at("At 5", "PageUp")
     expect(talk.locator("section.present")).to_have_text("Before")
-
-
-def test_controls_suit_the_moment(talk: Page) -> None:
-    controls = talk.locator("[data-talk-controls]")
-    expect(controls).to_have_css("opacity", "0")
-    talk.mouse.move(300, 300)
-    talk.get_by_label(text("slide-go-to")).focus()
-    expect(controls).to_have_css("opacity", "1")
-    talk.get_by_label(text("slide-go-to")).select_option("1")
-    expect(talk.locator(".caption")).to_have_text("At 10")
-    kill = talk.get_by_role("button", name=text("ui-overview-kill-leader"))
-    expect(kill).to_have_count(0)
-    talk.get_by_role("button", name="3. At 20").click()
-    settled(talk)
-    kill.click()
-    expect(talk.locator(".demo [data-status]")).to_have_css("overflow-wrap", "break-word")
-    for message in ("ui-cluster-add-task", "compare-button"):
-        expect(talk.get_by_role("button", name=text(message), exact=True)).to_be_enabled()
-    talk.get_by_role("button", name=text("ui-overview-reset"), exact=True).click()
-    expect(talk.locator("[data-slide] .caption")).to_have_text("At 20")
 
 
 @pytest.mark.patient

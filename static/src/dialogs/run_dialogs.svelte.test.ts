@@ -62,6 +62,20 @@ describe('Share', () => {
     expect(downloads()).toEqual(['file', 'exports/run.html', 'exports/log.csv']);
   });
 
+  it.each([
+    [10, false],
+    [50_000, true],
+  ])('says whether a link leaves out a picture of %i bytes', async (bytes, isLeftOut) => {
+    const images = { a: crypto.getRandomValues(new Uint8Array(bytes)).join('') };
+    const { link } = await share({
+      'GET /runs/home/file?include_recording=false': { talk: { ...talk, images } },
+    });
+    expect(shown().includes(ui('share-link-no-images'))).toBe(isLeftOut);
+    expect(JSON.parse((await decodeRunLink(new URL(link).hash))!).talk.images).toEqual(
+      isLeftOut ? undefined : images,
+    );
+  });
+
   it('saves the moment of a rewound run, and offers no choice without private content', async () => {
     const file = 'GET /runs/home/file?cursor_us=7';
     await share(

@@ -2,11 +2,13 @@ import { cleanup, fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { newStep } from '../talks/draft';
 import { canMakeDemo, editor } from '../talks/editor.svelte';
+import { formatMessage } from '../i18n';
 import { click, deferred, fill, openPage, refusal, settle, shown } from '../page/component.testing';
 import { dialogs } from '../page/dialogs.svelte';
 import { keys } from '../page/keys.svelte';
 import { speaker } from '../talks/player/speaker.svelte';
 import DemoEditor from './DemoEditor.svelte';
+import { readImage } from './image_file';
 
 vi.mock('../talks/draft', async (original) => ({
   ...(await original<object>()),
@@ -287,6 +289,15 @@ describe('the editor', () => {
     expect(shown('.problem > p')).toMatch(/^Slides to review: 2\..*: pods\.$/);
     await click('This caption is correct');
     expect(shown('.problem')).toBe('');
+  });
+
+  it.each([
+    ['a.gif', 'image/gif', 1, 'image-type'],
+    ['large.png', 'image/png', 20_000_001, 'image-large'],
+  ])('rejects the picture %s without reading it', async (name, type, size, code) => {
+    vi.stubGlobal('createImageBitmap', () => expect.unreachable());
+    const error = formatMessage('slide', code, { name, most: 20 });
+    await expect(readImage({ name, type, size } as File)).rejects.toThrow(error);
   });
 
   it('changes each field of the selected step only', async () => {

@@ -1,5 +1,6 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { Talk } from '../contract/rest.gen';
 import { newStep } from './draft';
 import { editor } from './editor.svelte';
 import { ui } from '../i18n';
@@ -36,9 +37,9 @@ function stubChannel() {
   return channel;
 }
 
-function stubDemo(at: number, phase: ReturnType<typeof course.phase>) {
+function stubDemo(at: number, phase: ReturnType<typeof course.phase>, shownTalk: Talk = talk) {
   vi.spyOn(course, 'lesson', 'get').mockReturnValue(modelOf(talk, 'home'));
-  vi.spyOn(course, 'talk', 'get').mockReturnValue(talk);
+  vi.spyOn(course, 'talk', 'get').mockReturnValue(shownTalk);
   vi.spyOn(course, 'at', 'get').mockReturnValue(at);
   vi.spyOn(course, 'phase').mockReturnValue(phase);
   vi.spyOn(course, 'canMove').mockReturnValue(true);
@@ -156,6 +157,14 @@ describe('speaker notes', () => {
     for (const data of ['view', 'back']) channel.onmessage({ data });
     expect(channel.postMessage).toHaveBeenCalledOnce();
     expect(move.mock.calls.map(([, by]) => by)).toEqual([-1]);
+  });
+
+  it('warn of a slide that a replay has changed', async () => {
+    const { show } = await openPage({ 'GET /runs/home/talk?notes=true': stored });
+    const channel = stubChannel();
+    stubDemo(0, 'step', { ...talk, steps: talk.steps.map((step) => ({ ...step, changed: ['pods'] })) });
+    await show(NotesSync);
+    expect(channel.postMessage.mock.lastCall![0].notice).toBe(ui('talk-changed', { parts: 'pods' }));
   });
 
   async function showWindow(data: object | null) {
