@@ -35,6 +35,12 @@ for module, names in {
     if hasattr(module, "__all__"):
         module.__all__ = [name for name in module.__all__ if hasattr(module, name)]
 sys.modules["resource"] = None
+
+# This module chooses its implementation by the platform's name, which other libraries must go on seeing.
+import runpy, types
+platform, sys.platform = sys.platform, "win32"
+sys.modules["app.web.accounts"] = types.SimpleNamespace(**runpy.run_path("app/web/accounts.py"))
+sys.platform = platform
 """
 LEGACY_ENCODING = {"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0"}
 Start = Callable[..., ServerProcess]

@@ -77,11 +77,14 @@ def is_running(process: psutil.Process) -> bool:
 def begin(
     server: ServerProcess, failures: list[ApiError], method: str, path: str, body: object = None
 ) -> None:
-    """Send a request, whose response may be a download or never come."""
+    """Send a request, whose response may be a download or never come. A busy server may ask to repeat it."""
     try:
         server.request(method, API + path, body)
     except ApiError as error:
-        failures += [] if error.status == 503 else [error]
+        if error.code == "run-not-ready":
+            begin(server, failures, method, path, body)
+        elif error.status != 503:
+            failures.append(error)
     except OSError, HTTPException, ValueError:
         pass
 
