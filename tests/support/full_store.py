@@ -105,7 +105,13 @@ class FullStore(RuleBasedStateMachine):
 
     def send(self, method: str, path: str, refusals: tuple[str, ...] = (), **body):
         """Return the response, or None for one of the expected refusals."""
-        response = self.user.client.open(f"/api/v1{path}", method=method, json=body)
+
+        def attempt():
+            """A busy server may not read a run's report within one request, and asks for another."""
+            response = self.user.client.open(f"/api/v1{path}", method=method, json=body)
+            return None if "run-not-ready" in response.text else response
+
+        response = eventually(attempt, "the run is ready")
         if response.status_code >= 400 and response.json.get("error", {}).get("code") in refusals:
             return None
         assert response.status_code < 300, response.text
