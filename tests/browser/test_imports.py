@@ -13,6 +13,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, text
+from tests.browser.settling import shown_run
 from tests.support.saved_secrets import ENCODED, SUBMIT
 from tests.support.server import ServerProcess
 
@@ -55,10 +56,13 @@ def test_dropped_run_file_opens_at_its_cursor_and_a_database_imports_every_run(
         sqlite3.connect(tmp_path / "copy") as copy,
     ):
         own.backup(copy)
-    before = page.url
-    drop(page, (tmp_path / "copy").read_bytes(), "colleague.sqlite")
-    expect(page).not_to_have_url(before)
-    assert len(dedicated_server.request("GET", "/api/v1/runs")["runs"]) == 4
+    opened = shown_run(page)
+    page.goto(f"{dedicated_server.url}/r/{run}")
+    assert page.request.delete(f"{dedicated_server.url}/api/v1/runs/{opened}").ok
+    assert shown_run(page) == run
+    drop(page, (tmp_path / "copy").read_bytes(), "backup.sqlite")
+    expect(page).to_have_url(re.compile(opened))
+    assert {one["run"] for one in dedicated_server.request("GET", "/api/v1/runs")["runs"]} == {run, opened}
 
 
 def test_secret_values_are_saved_on_request_and_their_absence_is_reported(
