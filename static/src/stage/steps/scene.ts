@@ -61,8 +61,7 @@ function valueName(state: Entities, commands: readonly unknown[], show = short):
   const [code, key, value] = list(commands[0]);
   if (code === 'leader-started') return formatMessage('follow', 'rival-entry');
   if (code === 'propose') return show(valueText(commands));
-  if (KEY_READS.includes(code) && commands.length === 1)
-    return follow('read-of', { key: show(key) });
+  if (KEY_READS.includes(code) && commands.length === 1) return follow('read-of', { key: show(key) });
   return code === 'put' && commands.length === 1
     ? `${show(key)}=${show(value)}`
     : entryLabel(state, commands);
