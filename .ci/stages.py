@@ -477,11 +477,13 @@ def counts(output: str) -> dict[str, int]:
 
 
 def failed_tests(output: str) -> list[str]:
-    """Return the failures that pytest or vitest reported, without duplicates."""
+    """Return the failures that pytest or vitest reported, and pytest's failing lines, without duplicates."""
     named = re.findall(r"^(?:FAILED| *FAIL|ERROR) +(\S.*)$", output, re.MULTILINE)
     # A leak fails whichever test runs when it is collected, so the test's name does not identify it.
     leaks = re.findall(r"^[ |E]+(ResourceWarning: .*|\S+: Exception ignored in.*)$", output, re.MULTILINE)
-    return list(dict.fromkeys(named + leaks))
+    # Only the end of a long output may be kept, and a journey has many assertions.
+    lines = re.findall(r"^tests/\S+\.py:\d+:(?: \w+| ?)$", output, re.MULTILINE)
+    return list(dict.fromkeys(named + leaks + lines))
 
 
 def indented(output: str) -> str:

@@ -178,6 +178,7 @@ def test_progress_and_skips_are_read_from_the_output(stages):
 def test_report_ends_with_failed_test_names(stages, capsys):
     """The names must be visible even if only the end of a long output is kept."""
     lines = [
+        "tests/runs/test_live.py:12: AssertionError",
         "FAILED tests/runs/test_live.py::test_a - assert 1 == 2",
         "ERROR tests/web/test_edge.py::test_b[x - y]",
         "FAILED tests/browser/test_work.py::test_c",
@@ -185,12 +186,13 @@ def test_report_ends_with_failed_test_names(stages, capsys):
         " FAIL  src/wire/frame_queue.test.ts > frames that wait > a small one",
     ]
     failed = stages.Stage("pytest", [], outcome="FAILED", output="\n".join(lines))
-    stages.report([stages.Stage("ruff", [], outcome="passed", output=lines[0]), failed], 1.0)
+    stages.report([stages.Stage("ruff", [], outcome="passed", output=lines[1]), failed], 1.0)
     assert [line for line in capsys.readouterr().out.splitlines() if line.startswith("failed: ")] == [
         "failed: tests/runs/test_live.py::test_a - assert 1 == 2",
         "failed: tests/web/test_edge.py::test_b[x - y]",
         "failed: tests/browser/test_work.py::test_c",
         "failed: src/wire/frame_queue.test.ts > frames that wait > a small one",
+        "failed: tests/runs/test_live.py:12: AssertionError",
     ]
 
 

@@ -13,7 +13,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, text
-from tests.browser.settling import shown_run
+from tests.browser.settling import settled, shown_run
 from tests.support.saved_secrets import ENCODED, SUBMIT
 from tests.support.server import ServerProcess
 
@@ -84,5 +84,6 @@ def test_secret_values_are_saved_on_request_and_their_absence_is_reported(
     expect(report).to_contain_text(text("replay-secrets", names="login"))
     report.get_by_role("button", name=text("ui-close")).click()
     page.goto(f"{server.url}/runs")
+    settled(page)
     page.get_by_role("button", name=text("ui-replay-warnings", count=1)).first.click()
     expect(page.get_by_text(text("replay-secrets", names="login"))).to_be_visible()

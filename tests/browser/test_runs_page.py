@@ -11,7 +11,7 @@ from tests.browser.conftest import NewRun, Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.header import go_to
 from tests.browser.messages import pattern, text
-from tests.browser.settling import pause
+from tests.browser.settling import pause, settled
 from tests.patience import eventually
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
@@ -44,6 +44,7 @@ def test_own_run_comes_first_with_its_leaders_and_outage(
     page.evaluate("run => localStorage.setItem('synod-own-runs', run)", own)
 
     page.goto(f"{server.url}/runs")
+    settled(page)
     expect(page.locator("tbody tr").first).to_have_attribute("data-run", own)
     expect(row_of(page, own).get_by_role("link")).to_have_text("Leader killed")
     expect(row_of(page, own)).to_contain_text("Down for")
@@ -67,6 +68,7 @@ def test_selected_runs_are_deleted_after_confirmation(
 ) -> None:
     runs = [new_run("single-decree") for _ in range(3)]
     page.goto(f"{server.url}/runs")
+    settled(page)
     for run in runs[:2]:
         row_of(page, run).get_by_role("checkbox").check()
     page.get_by_role("button", name="Delete 2 runs").click()
@@ -78,6 +80,7 @@ def test_selected_runs_are_deleted_after_confirmation(
 
 def test_run_is_exported_and_its_file_is_uploaded(page: Page, server: ServerProcess, run: str) -> None:
     page.goto(f"{server.url}/runs?q={run}")
+    settled(page)
     choose(page, run, "ui-save-as")
     with page.expect_download() as saved:
         page.get_by_role("link", name="operations.csv").click()
@@ -100,6 +103,7 @@ def test_demo_recording_is_behind_the_filter_until_it_is_renamed(page: Page, ser
     path = "/api/v1/lessons/demo:duelling-proposers/open"
     demo = eventually(lambda: server.request("POST", path, {})["run"], "the talk is recorded")
     page.goto(f"{server.url}/runs")
+    settled(page)
     row = row_of(page, demo)
     recordings = page.get_by_label(pattern("ui-runs-show-teaching", count=re.compile(r"\d+")))
     expect(page.get_by_role("rowheader").first).to_be_visible()

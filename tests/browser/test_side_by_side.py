@@ -18,6 +18,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
 from tests.browser.messages import pattern, text
+from tests.browser.settling import settled
 from tests.patience import eventually
 from tests.support.branches import branch_without_leader
 from tests.support.server import ServerProcess
@@ -37,6 +38,7 @@ HAS_SHOWN = "(map, words) => [...window.shown].some((caption) => caption.include
 def test_two_branches_run_on_one_clock(page: Page, server: ServerProcess, run: str, shot: Shot) -> None:
     branch, leader = branch_without_leader(server, run)
     page.goto(f"{server.url}/runs")
+    settled(page)
     page.locator(f'[data-run="{branch}"] [aria-haspopup]').click()
     expect(page.get_by_role("menuitem", name=text("ui-runs-beside-parent"))).to_be_visible()
     page.keyboard.press("Escape")

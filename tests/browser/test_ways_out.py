@@ -93,6 +93,7 @@ def drawn(control: Locator) -> bytes:
     return str(control.page.evaluate("frames_drawn.join()")).encode()
 
 
+@pytest.mark.patient
 def test_one_choice_applies_to_everything_that_a_dialog_saves(
     lecturer: Page, room: ServerProcess, student: APIRequestContext, run: str, shot: Shot
 ) -> None:
@@ -132,12 +133,13 @@ def test_one_choice_applies_to_everything_that_a_dialog_saves(
     check("embed", True, page.content().encode())
 
     page.goto(f"{room.url}/beside/{run}/{run}")
-    button(page, "ui-nav-share").click()
+    button(settled(page), "ui-nav-share").click()
     for is_chosen in both_choices():
         check("file of a comparison", is_chosen, saved(run_file))
 
     page.context.add_cookies(student.storage_state()["cookies"])  # type: ignore[arg-type]
     page.goto(f"{room.url}/runs")
+    settled(page)  # A row grows when its summary arrives, which moves its menu.
     page.locator(f"tr[data-run='{run}'] [aria-haspopup]").click()
     page.get_by_role("menuitem", name=text("ui-save-as")).click()
     for is_chosen in both_choices():
