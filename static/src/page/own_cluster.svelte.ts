@@ -6,8 +6,10 @@ import type { AppState } from './app.svelte';
 import { latestRun } from './preview';
 
 const [RUN_KEY, DEFAULT_KEY] = ['synod-cluster', 'synod-cluster-is-default'];
-/** Runs with these origins have their own page, or belong to one. */
 const GUIDED = ['lesson', 'demo', 'talk', 'detour', 'challenge'];
+
+/** Return whether a run has its own page, or belongs to one. Explore never leads to it. */
+export const isGuided = (meta: AppState['meta']): boolean => GUIDED.includes(meta?.origin_code ?? '');
 
 class OwnCluster {
   /** "" until the tab has shown a cluster. */
@@ -37,7 +39,7 @@ class OwnCluster {
 
   /** Take note of the run that Explore has opened. */
   notice({ meta, lesson, preview, stored }: AppState): void {
-    if (meta === null || lesson || preview !== null || GUIDED.includes(meta.origin_code ?? '')) return;
+    if (meta === null || lesson || preview !== null || isGuided(meta)) return;
     if (parseRoute(location).run === undefined) this.choose(meta.run, true);
     else if (this.run === '' && !stored) this.choose(meta.run);
   }

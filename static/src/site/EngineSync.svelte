@@ -8,6 +8,7 @@ On the live site: remembers the run on screen, prepares the open lesson for its 
   import { formatMessage } from '../i18n';
   import { course } from '../talks/player/course.svelte';
   import { useApp } from '../page/app.svelte';
+  import { isGuided } from '../page/own_cluster.svelte';
   import { findRecording } from '../wire/catalog';
   import { saveRun } from '../wire/saved_runs';
   import { engine, twinOf } from '../wire/worker.svelte';
@@ -22,6 +23,7 @@ On the live site: remembers the run on screen, prepares the open lesson for its 
 
   $effect(() => {
     if (!isOwn || course.opening !== null || app.requestedRun !== attempt.checkedRun) return;
+    if (place === 'explore' && isGuided(app.meta)) return;
     const [{ timeline }, shownIn] = [app, place] as const;
     // A challenge's rules come from the simulator, so its stage must not take commands earlier.
     const withState = attempt.challenge === null;
