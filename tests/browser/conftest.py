@@ -83,26 +83,28 @@ def browser_type_launch_args(browser_type_launch_args: dict[str, Any]) -> dict[s
     return {**browser_type_launch_args, "executable_path": chromium, "args": FLAGS}
 
 
-@pytest.fixture(scope="session")
-def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
-    """Start one server for all tests of this worker. Tests that stop or kill the server use `dedicated_server`."""
-    process = ServerProcess(tmp_path_factory.mktemp("server"), PATIENT)
+def paused_server(
+    folder: Path, settings: dict[str, str] | None = None, **options: Any
+) -> Iterator[ServerProcess]:
+    """Yield a started server whose runs are paused, and then kill it. A fixture delegates to this."""
+    process = ServerProcess(folder, PATIENT | (settings or {}), **options)
     process.start()
     process.pause_all()
     yield process
     if process.process is not None:
         process.kill()
+
+
+@pytest.fixture(scope="session")
+def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
+    """Start one server for all tests of this worker. Tests that stop or kill the server use `dedicated_server`."""
+    yield from paused_server(tmp_path_factory.mktemp("server"))
 
 
 @pytest.fixture
 def dedicated_server(tmp_path: Path) -> Iterator[ServerProcess]:
     """Start a server that this test may stop, kill and restart."""
-    process = ServerProcess(tmp_path, PATIENT)
-    process.start()
-    process.pause_all()
-    yield process
-    if process.process is not None:
-        process.kill()
+    yield from paused_server(tmp_path)
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.boxes import MEASURE, find_text_problems, populate_run, resize
-from tests.browser.conftest import PATIENT, Shot
+from tests.browser.conftest import Shot, paused_server
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
 from tests.browser.settling import caught_up, settled
@@ -23,11 +23,7 @@ pytestmark = pytest.mark.run(scenario="classroom")
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
     """Replace the shared server, because these tests also measure its lists of runs and comparisons."""
-    process = ServerProcess(tmp_path_factory.mktemp("server"), PATIENT)
-    process.start()
-    process.pause_all()
-    yield process
-    process.kill()
+    yield from paused_server(tmp_path_factory.mktemp("server"))
 
 
 @pytest.fixture(scope="module")

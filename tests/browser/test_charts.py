@@ -39,7 +39,22 @@ def point_at(page: Page, share: float) -> None:
     page.mouse.move(box["x"] + share * box["width"], box["y"] + box["height"] / 2)
 
 
-def test_failover_is_marked_and_explained_and_the_pointer_seeks_and_zooms(failover: Page, shot: Shot) -> None:
+def export_as_vectors_pixels_and_values(page: Page) -> None:
+    def export(label: str) -> bytes:
+        page.locator("[data-menu=export]").click()
+        with page.expect_download() as download:
+            page.get_by_role("menuitem", name=text(label)).click()
+        return Path(download.value.path()).read_bytes()
+
+    svg = export("ui-share-svg-save").decode()
+    assert text("chart-title-write-latency") in svg
+    assert "<image" not in svg
+    assert re.search(r"<svg x=.*?<path d=\"M", svg, re.DOTALL)
+    assert export("ui-share-image-save").startswith(b"\x89PNG")
+    assert b"write-p99" in export("chart-export-csv").splitlines()[0]
+
+
+def test_failover_is_marked_and_exported_and_the_pointer_seeks_and_zooms(failover: Page, shot: Shot) -> None:
     page, ui = failover, Dashboard(failover)
     page.keyboard.press("y")
     writes, latency = chart(page, "writes"), chart(page, "write-latency")
@@ -49,6 +64,7 @@ def test_failover_is_marked_and_explained_and_the_pointer_seeks_and_zooms(failov
     expect(latency).to_contain_text(text("chart-no-answers"))
     expect(page.get_by_role("button", name=text("compare-list-title"))).to_be_visible()
     shot(page, "charts")
+    export_as_vectors_pixels_and_values(page)
 
     point_at(page, 11.5 / 20)
     expect(writes.locator("[data-metric=writes] b")).to_have_text("0")
@@ -88,25 +104,6 @@ def test_tile_and_problem_open_their_charts(failover: Page) -> None:
     page.locator("[data-problem]").get_by_role("button", name=text("chart-open")).click()
     expect(first).to_have_attribute("data-chart-id", "writes")
     expect(chart(page, "may-fail")).to_have_count(0)
-
-
-def test_charts_are_exported_as_vectors_pixels_and_values(failover: Page) -> None:
-    page = failover
-    page.keyboard.press("y")
-    expect(chart(page, "writes").locator("canvas")).to_be_visible()
-
-    def export(label: str) -> bytes:
-        page.locator("[data-menu=export]").click()
-        with page.expect_download() as download:
-            page.get_by_role("menuitem", name=text(label)).click()
-        return Path(download.value.path()).read_bytes()
-
-    svg = export("ui-share-svg-save").decode()
-    assert text("chart-title-write-latency") in svg
-    assert "<image" not in svg
-    assert re.search(r"<svg x=.*?<path d=\"M", svg, re.DOTALL)
-    assert export("ui-share-image-save").startswith(b"\x89PNG")
-    assert b"write-p99" in export("chart-export-csv").splitlines()[0]
 
 
 def test_added_chart_stays_below_the_stage_and_in_side_by_side_runs(

@@ -44,16 +44,13 @@ def test_each_view_takes_the_stages_place_and_nothing_else_moves(explore: Page) 
 
     # The selection carries over in both directions.
     expect(ui.inspector.get_by_role("heading")).to_contain_text("s3")
+    ui.section("keys")
+    explore.reload()
+    expect(explore.locator("[data-section=keys]")).to_have_attribute("aria-pressed", "true")
     ui.section("nodes").get_by_role("button", name="c2").press("Enter")
     explore.get_by_role("button", name=text("ui-back-to-stage")).press("Enter")
     expect(around[0]).to_be_focused()
     expect(ui.node("c2")).to_have_attribute("aria-pressed", "true")
-
-
-def test_reload_shows_the_same_section(explore: Page) -> None:
-    Dashboard(explore).section("keys")
-    explore.reload()
-    expect(explore.locator("[data-section=keys]")).to_have_attribute("aria-pressed", "true")
 
 
 def test_menu_shows_the_whole_of_a_long_run_and_opens_at_its_button(

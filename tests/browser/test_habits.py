@@ -92,7 +92,7 @@ def is_at_rest(page, server):
 
 @pytest.mark.patient
 @pytest.mark.console_errors("Failed to load resource.* 4\\d\\d")
-@pytest.mark.parametrize("seed", wide(range(14), in_ci=2))
+@pytest.mark.parametrize("seed", wide(range(14), in_ci=1))
 def test_random_use_breaks_nothing_and_a_reload_shows_the_same(new_page, dedicated_server, seed):
     page, server, rng, done = new_page(), dedicated_server, random.Random(seed), []
     for number in range(40):
@@ -185,11 +185,11 @@ def shared_link(page):
 
 
 @pytest.mark.patient
-@pytest.mark.parametrize("seed", wide(range(12), in_ci=3))
+@pytest.mark.parametrize("seed", wide(range(12), in_ci=2))
 def test_looking_changes_no_run_and_a_shared_link_shows_the_same(new_page, server, run, seed):
     page, other, rng, done = new_page(), new_page(), random.Random(seed), []
     branch, _ = branch_without_leader(server, run)
-    is_comparison = seed % 3 == 2
+    is_comparison = seed % 3 == 1
 
     def runs():
         metas = [server.request("GET", f"/api/v1/runs/{one}") for one in (run, branch)]

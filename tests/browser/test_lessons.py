@@ -14,7 +14,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.boxes import resize
-from tests.browser.conftest import PATIENT
+from tests.browser.conftest import paused_server
 from tests.browser.dashboard import Dashboard
 from tests.browser.header import go_to
 from tests.browser.messages import NUMBER, pattern, text
@@ -37,11 +37,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
     """Replace the shared server with one that has the test lessons, in `folder / "lessons"`."""
     folder = tmp_path_factory.mktemp("server")
     shutil.copytree(Path(__file__).with_name("lessons"), folder / "lessons")
-    process = ServerProcess(folder, PATIENT | {"SYNOD_LESSONS": str(folder / "lessons")})
-    process.start()
-    process.pause_all()
-    yield process
-    process.kill()
+    yield from paused_server(folder, {"SYNOD_LESSONS": str(folder / "lessons")})
 
 
 def lesson(page: Page) -> Locator:

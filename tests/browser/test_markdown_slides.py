@@ -2,39 +2,28 @@
 
 from __future__ import annotations
 
-import json
 import re
 from pathlib import Path
-from typing import Any
 
-import pytest
 from PIL import Image
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewPage
 from tests.browser.messages import text
+from tests.browser.rich_slide import (
+    RICH_SLIDE,
+    TEXT_SLIDE,
+    download,
+    expect_rich_slide,
+    make_talk,
+    offline_page,
+    share,
+)
 from tests.browser.settling import settled
 from tests.support.accessibility import axe_violations
-from tests.support.images import COLOUR, image_file, image_url
+from tests.support.images import COLOUR, image_file
 from tests.support.server import ServerProcess
 
-SOURCE = """这是**“多数派”**，见 [Paxos](https://example.org)：
-
-1. $q = \\lfloor n/2 \\rfloor + 1$
-2. $5 and $6
-
-```python
-def quorum(n: int) -> int:
-    return n // 2 + 1  # A majority
-```
-
-| n | f |
-|---|---|
-| 5 | 2 |
-
-$$\\sum_{k=q}^{n} \\binom{n}{k} p^k \\left(\\frac{1-p}{\\sqrt{2}}\\right)^{n-k}$$"""
-TEXT_SLIDE = {"at_us": 0, "heading": "Quorums", "caption": "", "text_only": True, "format": "markdown"}
-RICH_SLIDE = TEXT_SLIDE | {"caption": SOURCE, "image": {"id": "a", "description": "A ring"}}
 STAGE_SLIDE = {
     "at_us": 2_000_000,
     "heading": "Five",
@@ -49,40 +38,10 @@ SEND_FILE = """(target, [type, name, mimeType, bytes]) => {
 }"""
 
 
-def make_talk(server: ServerProcess, *steps: dict[str, Any]) -> str:
-    run = server.create_run(scenario="explore", playing=False)
-    server.play_to(run, 3)
-    talk = {"title": "Seminar", "steps": steps, "images": {"a": image_url()}}
-    return str(server.request("POST", f"/api/v1/runs/{run}/talks", {"talk": talk})["recording"])
-
-
 def present(page: Page, server: ServerProcess, recording: str) -> Page:
     page.goto(f"{server.url}/?view=present&demo=run.{recording}")
     expect(page.locator(".slide")).to_be_visible()
     return settled(page)
-
-
-def download(page: Page, role: Any, name: str) -> Path:
-    with page.expect_download() as saved:
-        page.get_by_role(role, name=name).click()
-    return saved.value.path()
-
-
-def share(page: Page) -> None:
-    page.get_by_role("button", name=text("ui-nav-share"), exact=True).press("Enter")
-
-
-def offline_page(page: Page, folder: Path) -> Path:
-    return download(page, "link", text("ui-share-download", file="HTML")).copy(folder / "talk.html")
-
-
-def expect_rich_slide(page: Page, root: str = ".slide") -> None:
-    slide = page.locator(root).first
-    expect(slide.locator("strong")).to_have_text("“多数派”")
-    expect(slide.locator("math")).to_have_count(2)
-    expect(slide.locator("img")).to_have_attribute("alt", "A ring")
-    expect(slide.locator("img")).to_have_js_property("naturalWidth", 400)
-    expect(slide.locator("table")).to_have_css("border-collapse", "collapse")
 
 
 def test_rich_slide_is_presented_embedded_exported_and_printed(
@@ -160,22 +119,3 @@ def test_slides_are_edited_and_kept_across_a_reload(new_page: NewPage, server: S
         with page.expect_download() as saved:
             page.get_by_role("link", name=kind).click()
         assert saved.value.suggested_filename == "Seminar." + kind.lower().lstrip(".")
-
-
-@pytest.mark.patient
-def test_site_keeps_a_rich_slide_and_exports_it(
-    new_page: NewPage, server: ServerProcess, live_site: str, tmp_path: Path
-) -> None:
-    file = json.dumps(server.request("GET", f"/api/v1/runs/{make_talk(server, RICH_SLIDE)}/file")).encode()
-    page = new_page()
-    page.goto(f"{live_site}?view=demos")
-    page.get_by_role("button", name=text("ui-runs-open")).click()
-    chosen: Any = {"name": "talk.synod", "mimeType": "application/json", "buffer": file}
-    page.get_by_label(text("ui-scenario-file")).set_input_files(chosen)
-    page.get_by_role("dialog").locator("button.primary").click()
-    expect_rich_slide(page)
-    page.reload()
-    expect_rich_slide(page)
-    share(page)
-    page.goto(offline_page(page, tmp_path).as_uri())
-    expect_rich_slide(page)

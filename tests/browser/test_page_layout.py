@@ -25,13 +25,15 @@ def test_a_large_window_enlarges_the_laptops_layout(dashboard):
     assert measure(1.4) == pytest.approx(measure(1), abs=5)
 
 
-@pytest.mark.parametrize("width", [1366, 1280, 1024, 390])
-def test_buttons_keep_their_places_through_a_kill_and_a_partition(dashboard, server, width):
-    resize(dashboard, width, 750)
+def test_buttons_keep_their_places_through_a_kill_and_a_partition(dashboard, server):
     buttons = dashboard.locator(".controls .actions button:not(.restart)")
 
     def places():
-        return [box_of(button)["x"] for button in buttons.all()]
+        found = {}
+        for width in (390, 1024, 1280, 1366):
+            resize(dashboard, width, 750)
+            found |= {(width, index): box_of(button)["x"] for index, button in enumerate(buttons.all())}
+        return found
 
     before = places()
     for action in (".switch", ".kill", ".network"):

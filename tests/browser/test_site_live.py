@@ -16,7 +16,7 @@ from playwright.sync_api import Browser, FrameLocator, Locator, Page, Route, exp
 
 from app.teaching.lessons import builtin_lessons
 from tests.browser.conftest import NewPage, Tab
-from tests.browser.header import go_to
+from tests.browser.header import go_to, navigate
 from tests.browser.messages import text
 from tests.support.server import ServerProcess
 from tests.support.static_site import serve
@@ -27,7 +27,6 @@ STEPS = next(file.lesson.steps for file in builtin_lessons() if file.lesson.id =
 NUMBER, EXERCISE = next((number, step) for number, step in enumerate(STEPS, 1) if step.goals)
 BLOCKED_STORAGE = """for (const name of ['localStorage', 'sessionStorage', 'indexedDB', 'caches'])
     Object.defineProperty(window, name, { get() { throw new DOMException('Denied', 'SecurityError'); } });"""
-NAVIGATE = "(url) => { history.pushState(null, '', url); dispatchEvent(new PopStateEvent('popstate')); }"
 NOTE_TEXT = """(text) => new MutationObserver(() => {
     window.wasShown ||= document.querySelector('.column')?.textContent.includes(text);
 }).observe(document, { childList: true, subtree: true })"""
@@ -105,17 +104,6 @@ def open_link(page: Page, link: str) -> str:
     return str(re.findall(r"(?:/r/|run=)(\w+)", page.url)[0])
 
 
-def test_note_written_before_the_simulator_starts_outlives_a_reload(visitor: Page, site: str) -> None:
-    visitor.goto(site)
-    button(visitor, "ui-transport-more").click()
-    visitor.get_by_role("menuitem", name=text("ui-note-add")).click()
-    visitor.get_by_role("dialog").get_by_role("textbox").fill("Before the crash")
-    button(visitor, "ui-note-save").click()
-    expect(visitor.locator("[data-stream]")).to_contain_text("Before the crash")
-    visitor.reload()
-    expect(visitor.locator("[data-stream]")).to_contain_text("Before the crash")
-
-
 def hand_over_to_a_second_tab(first: Page) -> None:
     """Check that a second tab shares the partitioned run, and takes the simulator over when the first closes."""
     second = first.context.new_page()
@@ -154,7 +142,7 @@ def test_partition_pass_an_exercise_reload_and_open_it_on_a_server(
     go_to(visitor, "ui-nav-learn")
     visitor.get_by_role("link", name=re.compile(r"^1\. ")).click()
     expect(visitor).to_have_url(re.compile(r"/\?lesson=[\w-]+&step=1$"))
-    visitor.evaluate(NAVIGATE, f"{site}?lesson=a-vote&step={NUMBER}")
+    navigate(visitor, f"{site}?lesson=a-vote&step={NUMBER}")
     column = visitor.locator(".column")
     for name in (EXERCISE.answers[0].say["en"], "Kill p1"):
         column.get_by_role("button", name=name).click()

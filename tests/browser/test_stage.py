@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.boxes import box_of
+from tests.browser.header import navigate
 from tests.browser.messages import pattern, text
 from tests.patience import eventually
 
@@ -42,10 +43,7 @@ def scene(page, server, new_run):
     # Arrive from another run without loading the page again, as the run menu does.
     page.goto(f"{server.url}/r/{new_run('search')}?view=overview")
     expect(page.locator("[data-log]")).to_have_count(4)
-    page.evaluate(
-        "url => { history.pushState(null, '', url); dispatchEvent(new PopStateEvent('popstate')); }",
-        f"/r/{scene.run}?view=overview",
-    )
+    navigate(page, f"/r/{scene.run}?view=overview")
     expect(page.locator("[data-log]")).to_have_count(5)
     return scene
 

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import APIRequestContext, Locator, Page, expect
 
-from tests.browser.conftest import PATIENT, NewPage, Shot
+from tests.browser.conftest import NewPage, Shot, paused_server
 from tests.browser.messages import text
 from tests.browser.settling import settled
 from tests.support.server import ServerProcess
@@ -41,12 +41,9 @@ PICTURE = """slide => [...slide.querySelectorAll('[data-chart], .parts, [data-di
 
 @pytest.fixture(scope="module")
 def room(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
-    settings = PATIENT | {"SYNOD_TOKEN_DRIVE": "lecturer-token", "SYNOD_SCENARIO": "explore"}
-    server = ServerProcess(tmp_path_factory.mktemp("ways"), settings, (sys.executable, "synod.py", "class"))
-    server.start()
-    server.pause_all()
-    yield server
-    server.kill()
+    settings = {"SYNOD_TOKEN_DRIVE": "lecturer-token", "SYNOD_SCENARIO": "explore"}
+    command = sys.executable, "synod.py", "class"
+    yield from paused_server(tmp_path_factory.mktemp("ways"), settings, command=command)
 
 
 @pytest.fixture(scope="module")
