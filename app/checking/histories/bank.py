@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from app.checking.histories.base import Anomaly, Budget, HistoryChecker, InconclusiveError
+from app.checking.histories.base import Anomaly, Budget, HistoryChecker, require_a_later_read
 from app.checking.linearizability.history import OK, Operation, Semantics
 from app.i18n import translate
 
@@ -36,8 +36,6 @@ class Bank(HistoryChecker):
     def check(self, operations: list[Operation], semantics: Semantics, budget: Budget) -> Iterator[Anomaly]:
         total = self.start(semantics)
         reads = [operation for operation in operations if operation.f == "read" and operation.outcome == OK]
-        if not reads:
-            raise InconclusiveError(translate("error-no-read", model="bank"))
         for read in reads:
             balances = _balances(read.result, translate("error-read-result"))
             total = sum(balances) if total is None else total
@@ -49,6 +47,7 @@ class Bank(HistoryChecker):
                 yield Anomaly(
                     "negative-value", translate("error-bank-negative", balance=min(balances)), (read,)
                 )
+        require_a_later_read(operations, "bank")
 
 
 def _balances(value: Any, field: str) -> list[int]:

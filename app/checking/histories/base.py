@@ -8,7 +8,7 @@ from typing import Any
 
 from msgspec import Struct
 
-from app.checking.linearizability.history import Operation, Semantics
+from app.checking.linearizability.history import OK, Operation, Semantics
 from app.i18n import translate
 
 
@@ -22,6 +22,16 @@ class Anomaly(Struct, frozen=True):
 
 class InconclusiveError(ValueError):
     """The history is neither proved valid nor proved invalid. The message says why."""
+
+
+def require_a_later_read(operations: list[Operation], model: str) -> None:
+    """Raise InconclusiveError unless a successful read could have seen an acknowledged change, if there is one."""
+    succeeded = [operation for operation in operations if operation.outcome == OK]
+    read_ends = [operation.returned or 0 for operation in succeeded if operation.f == "read"]
+    if not read_ends:
+        raise InconclusiveError(translate("error-no-read", model=model))
+    if max(read_ends) < min((one.invoked for one in succeeded if one.f != "read"), default=0):
+        raise InconclusiveError(translate("error-nothing-read", model=model))
 
 
 class Budget:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from math import gcd
 
-from app.checking.histories.base import Anomaly, Budget, HistoryChecker, InconclusiveError
+from app.checking.histories.base import Anomaly, Budget, HistoryChecker, require_a_later_read
 from app.checking.linearizability.history import FAIL, OK, Operation, Semantics
 from app.i18n import translate
 
@@ -37,8 +37,6 @@ class Counter(HistoryChecker):
         return _number(operation.result, translate("error-read-result")) if operation.outcome == OK else None
 
     def check(self, operations: list[Operation], semantics: Semantics, budget: Budget) -> Iterator[Anomaly]:
-        if not any(operation.f == "read" and operation.outcome == OK for operation in operations):
-            raise InconclusiveError(translate("error-no-read", model="counter"))
         # The bounds cost no budget, so they come first.
         unknown = [
             operation.value
@@ -60,6 +58,7 @@ class Counter(HistoryChecker):
                 yield Anomaly("out-of-bounds", description, (read,))
         if in_bounds:
             yield from _impossible_sums(operations, self.start(semantics), unknown, budget)
+        require_a_later_read(operations, "counter")
 
 
 def _impossible_sums(

@@ -82,7 +82,11 @@ class _Weaker(HistoryChecker):
         found = [*checker.check_reads(transactions, writes, graph), *cycle_anomalies(graph, transactions)]
         found = [anomaly for anomaly in found if anomaly.name in _FORBIDDEN[self.consistency]]
         if not snapshot:
-            return [*checker.missed_own_writes(transactions), *found]
+            missed = [
+                Anomaly("internal", translate("error-own-write", key=repr(key)), (transaction.operation,))
+                for transaction, key in checker.missed_own_writes(transactions)
+            ]
+            return missed + found
         if found:
             return found
         search = partial(_without_snapshots, transactions, checker.snapshots(transactions, writes))

@@ -72,14 +72,23 @@ class ListAppend(Transactional):
                         other=_abbreviate(longest_value),
                     )
                     yield Anomaly("incompatible-order", description, (transaction.operation, other.operation))
+                    # Read uncommitted allows that order, but not every element.
+                    if not graph.antidependencies:
+                        yield from _check_version_order(transaction, read.key, state, writes)
                 elif state:
                     yield from check_intermediate(transaction, read.key, state[-1], writes)
         lists = {key: value for key, (value, _) in longest.items()}
         yield from _check_append_order(transactions, longest)
         _add_dependencies(transactions, lists, writes, graph)
 
-    def precedes(self, read: Any, written: list[Any]) -> bool:
-        return any(element not in (read or ()) for element in written)
+    def missed_own_writes(self, transactions: list[Transaction]) -> Iterator[tuple[Transaction, Any]]:
+        for transaction in transactions:
+            appended: dict[Any, list[Any]] = {}
+            for step in transaction.steps if transaction.operation.outcome == OK else ():
+                if step.f != READ:
+                    appended.setdefault(step.key, []).append(step.value)
+                elif any(element not in (step.value or ()) for element in appended.get(step.key, ())):
+                    yield transaction, step.key
 
     def snapshots(self, transactions: list[Transaction], writes: Writes) -> Snapshots:
         """An observed append also shows which state its transaction started from."""

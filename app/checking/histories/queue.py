@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Iterator
 from typing import Any
 
-from app.checking.histories.base import Anomaly, Budget, HistoryChecker
+from app.checking.histories.base import Anomaly, Budget, HistoryChecker, InconclusiveError
 from app.checking.linearizability.history import FAIL, OK, Operation, Semantics, hashable
 from app.i18n import translate
 
@@ -47,6 +47,9 @@ class Queue(HistoryChecker):
             else:
                 yield Anomaly("duplicated", translate("error-queue-duplicate", value=repr(value)), (dequeue,))
         yield from _lost_items(enqueues, dequeues)
+        acknowledged = {hashable(enqueue.value) for enqueue in enqueues if enqueue.outcome == OK}
+        if acknowledged.isdisjoint(hashable(value) for dequeue in dequeues for value in _values(dequeue)):
+            raise InconclusiveError(translate("error-nothing-read", model="queue"))
 
 
 def _lost_items(enqueues: list[Operation], dequeues: list[Operation]) -> Iterator[Anomaly]:

@@ -13,7 +13,7 @@ from math import inf
 from typing import Any
 
 from app.checking.histories.base import Anomaly, Budget, InconclusiveError
-from app.checking.histories.cycles import RW, WR, WW, Graph
+from app.checking.histories.cycles import RW, WR, WW, Graph, components
 from app.checking.histories.serial_order import INITIAL, Access, SerialOrderSearch
 from app.checking.histories.transactions import (
     READ,
@@ -65,8 +65,29 @@ class RwRegister(Transactional):
                 raise InconclusiveError(translate("error-initial-write", key=repr(version[0])))
             yield from _add_version_dependencies(version, readers, writers.get(version[0], {}), writes, graph)
 
-    def precedes(self, read: Any, written: list[Any]) -> bool:
-        return read is None and None not in written
+    def missed_own_writes(self, transactions: list[Transaction]) -> Iterator[tuple[Transaction, Any]]:
+        """Order the versions: a write follows what its transaction has seen, and precedes what that reads later."""
+        numbers: dict[Version, int] = {}
+        order, later_reads = Graph(0), []
+        for transaction in transactions:
+            seen: dict[Any, list[int]] = {}
+            written: dict[Any, int] = {}
+            for step in transaction.steps if transaction.operation.outcome == OK else ():
+                if (version := (step.key, hashable(step.value))) not in numbers:
+                    numbers[version] = order.junction()
+                number = numbers[version]
+                if step.f != READ:
+                    for earlier in seen.pop(step.key, ()):
+                        order.add(earlier, number, WW)
+                    written[step.key] = number
+                elif written.get(step.key, number) != number:
+                    order.add(written[step.key], number, WW)
+                    later_reads.append((transaction, step, written[step.key], number))
+                seen.setdefault(step.key, []).append(number)
+        cycle_of = {number: index for index, cycle in enumerate(components(order, WW)) for number in cycle}
+        for transaction, step, own, read in later_reads:
+            if step.value is None or (own in cycle_of and cycle_of[own] == cycle_of.get(read)):
+                yield transaction, step.key
 
     def snapshots(self, transactions: list[Transaction], writes: Writes) -> Snapshots:
         found: Snapshots = {one.number: [] for one in transactions if one.operation.outcome == OK}

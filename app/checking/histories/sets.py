@@ -67,6 +67,9 @@ class GrowingSet(HistoryChecker):
                 if anomaly.description not in reported:
                     reported.add(anomaly.description)
                     yield anomaly
+        acknowledged = {element for element, tried in adds.items() if any(add.outcome == OK for add in tried)}
+        if acknowledged.isdisjoint(first_read) and not initial:
+            raise InconclusiveError(translate("error-nothing-read", model="set"))
 
 
 def _losses(

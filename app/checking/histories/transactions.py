@@ -130,19 +130,8 @@ class Transactional(HistoryChecker):
         """Yield the anomalies of individual reads, and add the dependencies to the graph."""
         raise NotImplementedError
 
-    def missed_own_writes(self, transactions: list[Transaction]) -> Iterator[Anomaly]:
-        """Yield the reads of a state from before their transaction's own write, which no isolation level allows."""
-        for transaction in transactions:
-            written: dict[Any, list[Any]] = {}
-            for step in transaction.steps if transaction.operation.outcome == OK else ():
-                if step.f != READ:
-                    written.setdefault(step.key, []).append(step.value)
-                elif step.key in written and self.precedes(step.value, written[step.key]):
-                    description = translate("error-own-write", key=repr(step.key))
-                    yield Anomaly("internal", description, (transaction.operation,))
-
-    def precedes(self, read: Any, written: list[Any]) -> bool:
-        """Return whether a value that was read cannot follow these writes, whatever others wrote meanwhile."""
+    def missed_own_writes(self, transactions: list[Transaction]) -> Iterator[tuple[Transaction, Any]]:
+        """Yield the transactions that read a state from before their own write, whatever others wrote, with the key."""
         raise NotImplementedError
 
     def snapshots(self, transactions: list[Transaction], writes: Writes) -> Snapshots:

@@ -106,6 +106,15 @@ def snapshot_isolated(calls: list[Call]) -> bool:
     return next(_commits(calls, has_snapshot), None) is not None
 
 
+def _misses(before: list[Any], own: list[Any], value: Any) -> bool:
+    """Return whether a read lacks an own append, or returns what the transaction had seen before its last write."""
+    if own[-1][0] == "append":
+        return any(element not in (value or ()) for _, _, element in own)
+    return value is None or value in [
+        seen for _, key, seen in before[: before.index(own[-1])] if key == own[-1][1]
+    ]
+
+
 def read_committed(calls: list[Call]) -> bool:
     """Each read sees an earlier committed state, or the transaction's own writes so far. None misses those."""
 
@@ -119,13 +128,25 @@ def read_committed(calls: list[Call]) -> bool:
             ):
                 return False
             own = [step for step in call.value[:at] if step[0] != "r" and step[1] == key]
-            missed = (not value or (write == "append" and element not in value) for write, _, element in own)
-            if f == "r" and call.outcome == "ok" and any(missed):
+            if f == "r" and call.outcome == "ok" and own and _misses(call.value[:at], own, value):
                 return False
             states.append(_states([*order, call._replace(value=call.value[: at + 1])])[-1])
         return True
 
     return next(_commits(calls, reads_committed), None) is not None
+
+
+def shows_something(model: str, calls: list[Call]) -> bool:
+    """Return whether a history without anomalies says anything about its service."""
+    succeeded = [call for call in calls if call.outcome == "ok"]
+    reads = [call for call in succeeded if call.f in ("read", "dequeue", "drain")]
+    changes = [call for call in succeeded if call not in reads]
+    if model in ("set", "queue"):
+        results = [[read.value] if read.f == "dequeue" else read.value for read in reads]
+        return any(change.value in result for change in changes for result in results)
+    if model in ("counter", "bank"):
+        return any(not changes or any(change.start < read.end for change in changes) for read in reads)
+    return bool(succeeded)
 
 
 def eventual_set(calls: list[Call]) -> bool:

@@ -52,9 +52,9 @@ def compare(
         rng = random.Random(seed)
         calls = random_calls(rng, model, rng.randint(1, 8), rng.choice([0.1, 0.3]), rng.randint(1, 4))
         informative = [call for call in calls if call.f == "read" or model not in ("set", "bank", "counter")]
-        expected = "unknown"
-        if any(call.outcome == "ok" for call in informative):
-            expected = "valid" if is_valid(calls) else "invalid"
+        expected = "valid" if reference.shows_something(model, calls) else "unknown"
+        if any(call.outcome == "ok" for call in informative) and not is_valid(calls):
+            expected = "invalid"
         assert verdict(model, convert(to_events(calls)), consistency=consistency) == expected, (
             f"seed {seed}: {calls}"
         )

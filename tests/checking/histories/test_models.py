@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from app.checking.histories import HISTORY_CHECKERS, anomalies
+from app.checking.histories import HISTORY_CHECKERS, InconclusiveError, anomalies
 from app.checking.linearizability import Semantics
 from app.checking.linearizability.jsonl import read
 
@@ -69,17 +69,19 @@ PLAIN: dict[str, tuple[str, list[Event], list[str]]] = {
         ["lost"],
     ),
     "set: an add of unknown outcome may be absent": (
-        "set", [*op("add", 1, end="info"), *op("read", None, [], 1)], [],
+        "set", [*op("add", 2), *op("add", 1, end="info"), *op("read", None, [2], 1)], [],
     ),
     "set: failed add is visible": ("set", [*op("add", 1, end="fail"), *op("read", None, [1])], ["unexpected"]),
     "set: twice": ("set", [*op("add", 1), *op("read", None, [1, 1])], ["duplicated"]),
     "queue: in any order": (
         "queue", [*op("enqueue", 1), *op("enqueue", 2), *op("dequeue", None, 2), *op("drain", None, [1])], [],
     ),
-    "queue: not drained": ("queue", [*op("enqueue", 1)], []),
+    "queue: not drained": ("queue", [*op("enqueue", 1), *op("enqueue", 2), *op("dequeue", None, 1)], []),
     "queue: lost": ("queue", [*op("enqueue", 1), *op("drain", None, [])], ["lost"]),
     "queue: an indeterminate dequeue may have taken it": (
-        "queue", [*op("enqueue", 1), *op("dequeue", None, end="info"), *op("dequeue", None, process=1)], [],
+        "queue",
+        [*op("enqueue", 1), *op("enqueue", 2), *op("dequeue", None, end="info"), *op("drain", None, [2], 1)],
+        [],
     ),
     "queue: twice": (
         "queue", [*op("enqueue", 1), *op("dequeue", None, 1), *op("dequeue", None, 1)], ["duplicated"],
@@ -105,6 +107,24 @@ PLAIN: dict[str, tuple[str, list[Event], list[str]]] = {
 @pytest.mark.parametrize(("checker", "history", "expected"), PLAIN.values(), ids=PLAIN.keys())
 def test_sets_queues_counters_and_banks(checker: str, history: list[Event], expected: list[str]) -> None:
     assert anomaly_names(checker, history) == expected
+
+
+@pytest.mark.parametrize(
+    ("checker", "history"),
+    [
+        ("set", [*op("read", None, []), *op("add", 1), *op("read", None, end="info")]),
+        ("queue", [*op("enqueue", 1), *op("drain", None, end="fail")]),
+        ("queue", [*op("enqueue", 1), *op("drain", None, end="info"), *op("drain", None, [], 1)]),
+        ("counter", [*op("read", None, 0), *op("add", 1)]),
+        (
+            "bank",
+            [*op("read", None, {"a": 1, "b": 1}), *op("transfer", {"from": "a", "to": "b", "amount": 1})],
+        ),
+    ],
+)
+def test_history_whose_reads_show_no_change_is_unknown(checker: str, history: list[Event]) -> None:
+    with pytest.raises(InconclusiveError, match="No read shows an acknowledged change"):
+        anomaly_names(checker, history)
 
 
 def test_initial_state_is_respected() -> None:
