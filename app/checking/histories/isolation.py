@@ -18,16 +18,17 @@ from app.checking.histories.base import Anomaly, Budget, HistoryChecker, Inconcl
 from app.checking.histories.cycles import Graph
 from app.checking.histories.serial_order import INITIAL, Access, SerialOrderSearch
 from app.checking.histories.transactions import READ, Snapshots, Transaction, Transactional, cycle_anomalies
-from app.checking.linearizability.history import ANONYMOUS, Operation, Semantics
+from app.checking.linearizability.history import ANONYMOUS, FAIL, OK, Operation, Semantics
 from app.i18n import translate
 
 SNAPSHOT, SESSION, STRICT = "snapshot-isolation", "strong-session-serializable", "strict-serializable"
-MODELS = ("read-uncommitted", "read-committed", SNAPSHOT, "repeatable-read", "serializable", SESSION, STRICT)
+UNCOMMITTED = "read-uncommitted"
+MODELS = (UNCOMMITTED, "read-committed", SNAPSHOT, "repeatable-read", "serializable", SESSION, STRICT)
 """From weakest to strongest. Without predicate reads, repeatable read is the same as serializability."""
 _UNCOMMITTED = ("G0", "garbage-read", "future-read", "duplicate-elements")
 _COMMITTED = (*_UNCOMMITTED, "G1a", "G1b", "G1c", "dirty-update", "incompatible-order")
 _FORBIDDEN = {
-    "read-uncommitted": _UNCOMMITTED,
+    UNCOMMITTED: _UNCOMMITTED,
     "read-committed": _COMMITTED,
     SNAPSHOT: (*_COMMITTED, "internal", "lost-update", "G-single"),
 }
@@ -59,8 +60,11 @@ class _Weaker(HistoryChecker):
         return min(self.consistency, self._checker.consistency_of(operations), key=MODELS.index)
 
     def check(self, operations: list[Operation], semantics: Semantics, budget: Budget) -> Iterator[Anomaly]:
+        if self.consistency == SNAPSHOT:
+            yield from self._check_snapshots(operations, semantics, budget)
+            return
         if self.consistency in _FORBIDDEN:
-            yield from self._check_isolation(operations, semantics, budget)
+            yield from self._check_weakly(operations, semantics)
             return
         if _finds_nothing(lambda share: self._checker.check(operations, semantics, share), budget):
             return
@@ -73,27 +77,41 @@ class _Weaker(HistoryChecker):
         process = operation.process if self.consistency == SESSION else ANONYMOUS
         return replace(operation, invoked=operation.returned or operation.invoked, process=process)
 
-    def _check_isolation(
+    def _check_weakly(self, operations: list[Operation], semantics: Semantics) -> Iterator[Anomaly]:
+        """Check read uncommitted or read committed."""
+        checker, allows_dirty_reads = self._checker, self.consistency == UNCOMMITTED
+        if allows_dirty_reads:  # Then not even a read proves that a transaction has committed.
+            operations = [one if one.outcome == OK else replace(one, outcome=FAIL) for one in operations]
+        transactions, writes = checker.parse(operations, semantics)
+        for transaction, key in checker.missed_own_writes(transactions):
+            yield Anomaly("internal", translate("error-own-write", key=repr(key)), (transaction.operation,))
+        graph = Graph(len(transactions), antidependencies=False)
+        yield from self._forbidden(checker.check_reads(transactions, writes, graph))
+        remaining: set[str] = set()
+        if allows_dirty_reads and (clean := checker.without_dirty_reads(transactions, writes)):
+            graph = Graph(len(clean), antidependencies=False)
+            remaining = {anomaly.name for anomaly in checker.check_reads(clean, writes, graph)}
+        yield from self._forbidden(cycle_anomalies(graph, transactions))
+        if "incompatible-order" in remaining:
+            raise InconclusiveError(translate("error-no-write-order"))
+
+    def _check_snapshots(
         self, operations: list[Operation], semantics: Semantics, budget: Budget
     ) -> list[Anomaly]:
-        checker, snapshot = self._checker, self.consistency == SNAPSHOT
+        checker = self._checker
         transactions, writes = checker.parse(operations, semantics)
-        graph = Graph(len(transactions), antidependencies=snapshot)
+        graph = Graph(len(transactions))
         found = [*checker.check_reads(transactions, writes, graph), *cycle_anomalies(graph, transactions)]
-        found = [anomaly for anomaly in found if anomaly.name in _FORBIDDEN[self.consistency]]
-        if not snapshot:
-            missed = [
-                Anomaly("internal", translate("error-own-write", key=repr(key)), (transaction.operation,))
-                for transaction, key in checker.missed_own_writes(transactions)
-            ]
-            return missed + found
-        if found:
+        if found := self._forbidden(found):
             return found
         search = partial(_without_snapshots, transactions, checker.snapshots(transactions, writes))
         involved = () if _finds_nothing(partial(search, True), budget) else search(False, budget)
         return (
             [Anomaly("no-snapshot-order", translate("error-no-snapshot-order"), involved)] if involved else []
         )
+
+    def _forbidden(self, found: Iterable[Anomaly]) -> list[Anomaly]:
+        return [anomaly for anomaly in found if anomaly.name in _FORBIDDEN[self.consistency]]
 
 
 def _finds_nothing(check: Callable[[Budget], Iterable[Any]], budget: Budget) -> bool:

@@ -15,6 +15,7 @@ from app.checking.histories.cycles import RW, WR, WW, Graph
 from app.checking.histories.transactions import (
     READ,
     Snapshots,
+    Step,
     Transaction,
     Transactional,
     Writes,
@@ -90,6 +91,15 @@ class ListAppend(Transactional):
                 elif any(element not in (step.value or ()) for element in appended.get(step.key, ())):
                     yield transaction, step.key
 
+    def without_dirty_reads(self, transactions: list[Transaction], writes: Writes) -> list[Transaction]:
+        def clean(step: Step) -> Step:
+            if step.f != READ or not writes.failed:
+                return step
+            kept = [one for one in step.value or () if (step.key, hashable(one)) in writes.committed]
+            return Step(READ, step.key, kept)
+
+        return [Transaction(one.number, one.operation, tuple(map(clean, one.steps))) for one in transactions]
+
     def snapshots(self, transactions: list[Transaction], writes: Writes) -> Snapshots:
         """An observed append also shows which state its transaction started from."""
         found: Snapshots = {one.number: [] for one in transactions if one.operation.outcome == OK}
@@ -145,7 +155,12 @@ def _check_version_order(
     for element in value[:-1]:
         yield from check_writer(transaction, key, element, writes)
     first_failed = next(
-        (position for position, version in enumerate(versions) if version in writes.failed), len(versions)
+        (
+            position
+            for position, version in enumerate(versions)
+            if version in writes.failed and version not in writes.committed
+        ),
+        len(versions),
     )
     overwriter = next(
         (writes.committed[version] for version in versions[first_failed:] if version in writes.committed),

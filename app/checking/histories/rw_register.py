@@ -230,7 +230,8 @@ def _check_reads(transaction: Transaction, writes: Writes) -> Iterator[Anomaly]:
 def _check_unrepeatable_reads(transaction: Transaction, writes: Writes, graph: Graph) -> Iterator[Anomaly]:
     """Check every read and add its dependency, for models in which two reads of a key may differ.
 
-    As in Maelstrom, a transaction's write is assumed to follow the versions that it has read before.
+    As in Maelstrom, a transaction's write is assumed to follow the versions that it has read before. It precedes those
+    that it reads afterwards, unless that read has missed it.
     """
     last_write = {step.key: at for at, step in enumerate(transaction.steps) if step.f != READ}
     written: dict[Version, None] = {}
@@ -247,8 +248,10 @@ def _check_unrepeatable_reads(transaction: Transaction, writes: Writes, graph: G
         yield from check_writer(transaction, step.key, step.value, writes)
         yield from check_intermediate(transaction, step.key, step.value, writes)
         if writer is not None:
-            overwrites = last_write.get(step.key, -1) > at and version not in writes.intermediate
-            graph.add(writer.number, transaction.number, WR | WW if overwrites else WR)
+            graph.add(writer.number, transaction.number, WR)
+            if step.key in last_write and version not in writes.intermediate and version not in writes.failed:
+                order = writer.number, transaction.number
+                graph.add(*(order if last_write[step.key] > at else order[::-1]), WW)
 
 
 def _add_version_dependencies(

@@ -68,7 +68,7 @@ class GrowingSet(HistoryChecker):
                     reported.add(anomaly.description)
                     yield anomaly
         acknowledged = {element for element, tried in adds.items() if any(add.outcome == OK for add in tried)}
-        if acknowledged.isdisjoint(first_read) and not initial:
+        if acknowledged.isdisjoint(first_read) and (acknowledged or not initial):
             raise InconclusiveError(translate("error-nothing-read", model="set"))
 
 

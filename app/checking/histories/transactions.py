@@ -134,6 +134,10 @@ class Transactional(HistoryChecker):
         """Yield the transactions that read a state from before their own write, whatever others wrote, with the key."""
         raise NotImplementedError
 
+    def without_dirty_reads(self, transactions: list[Transaction], writes: Writes) -> list[Transaction]:
+        """Return the transactions without the failed writes in their reads, or none if those hide no write order."""
+        return []
+
     def snapshots(self, transactions: list[Transaction], writes: Writes) -> Snapshots:
         """Return what each committed transaction saw. `check_reads` must have found nothing."""
         raise NotImplementedError

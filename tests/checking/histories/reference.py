@@ -106,12 +106,15 @@ def snapshot_isolated(calls: list[Call]) -> bool:
     return next(_commits(calls, has_snapshot), None) is not None
 
 
-def _misses(before: list[Any], own: list[Any], value: Any) -> bool:
-    """Return whether a read lacks an own append, or returns what the transaction had seen before its last write."""
+def _misses(steps: list[Any], at: int, own: list[Any]) -> bool:
+    """Return whether a read lacks an own append, or returns a value that cannot follow the last own write."""
+    _, key, value = steps[at]
     if own[-1][0] == "append":
         return any(element not in (value or ()) for _, _, element in own)
+    if not any(f == "w" and other == key for f, other, _ in steps[at:]):
+        return bool(value != own[-1][2])
     return value is None or value in [
-        seen for _, key, seen in before[: before.index(own[-1])] if key == own[-1][1]
+        seen for _, other, seen in steps[: steps.index(own[-1])] if other == key
     ]
 
 
@@ -128,7 +131,7 @@ def read_committed(calls: list[Call]) -> bool:
             ):
                 return False
             own = [step for step in call.value[:at] if step[0] != "r" and step[1] == key]
-            if f == "r" and call.outcome == "ok" and own and _misses(call.value[:at], own, value):
+            if f == "r" and call.outcome == "ok" and own and _misses(call.value, at, own):
                 return False
             states.append(_states([*order, call._replace(value=call.value[: at + 1])])[-1])
         return True

@@ -13,6 +13,9 @@ ANOMALIES = {
     "read-uncommitted": [
         (LISTS, "x1 y1; x2 y2; x=12 y=21"),
         (REGISTERS, "y=2 x1 y1; x=1 x2 y2"),
+        (LISTS, "x1 y1; x2 y2; x=192 y=21; fail x9"),
+        (LISTS, "x1 y1; x2 y2; x=12 y=21; fail x7 x8 x9; x=789"),
+        (REGISTERS, "x1 y1; y=1 y2 x2 x=1"),
         (LISTS, "x1; x=11"),
         (LISTS, "x1; x2; x3; x=11; x=123"),
         (LISTS, "x1; x2; x3; x=91; x=123"),
@@ -26,6 +29,7 @@ ANOMALIES = {
     "read-committed": [
         (BOTH, "fail x1; x=1"),
         (BOTH, "x1 x2; x=1"),
+        (REGISTERS, "x1; x2 x=1"),
         (BOTH, "x1 y=1; y1 x=1"),
         (LISTS, "x1; x2; x=12; x=2"),
     ],
@@ -42,8 +46,9 @@ ANOMALIES = {
 
 def events_of(model, history):
     for number, transaction in enumerate(history.split("; ")):
-        steps = []
-        for word in transaction.removeprefix("fail ").split():
+        words, steps = transaction.split(), []
+        outcome = words.pop(0) if words[0] in ("fail", "info") else "ok"
+        for word in words:
             key, digits = word[0], [int(digit) for digit in word.lstrip("xy=")]
             if "=" not in word:
                 steps.append(["append" if model in LISTS else "w", key, digits[0]])
@@ -51,7 +56,7 @@ def events_of(model, history):
                 steps.append(["r", key, digits if model in LISTS else next(iter(digits), None)])
         common = {"process": f"planted {number}", "f": "txn"}
         yield common | {"type": "invoke", "value": [[f, k, None if f == "r" else v] for f, k, v in steps]}
-        yield common | {"type": "fail" if transaction.startswith("fail") else "ok", "value": steps}
+        yield common | {"type": outcome, "value": steps}
 
 
 @pytest.mark.parametrize(
@@ -65,3 +70,16 @@ def test_anomaly_is_invalid_from_its_level_on(weakest, model, history):
     events[at:at] = events_of(model, history)
     invalid = [level for level in MODELS if verdict(model, events, consistency=level) == "invalid"]
     assert invalid == list(MODELS[MODELS.index(weakest) :])
+
+
+@pytest.mark.parametrize(
+    ("model", "level", "history", "expected"),
+    [
+        ("list-append", "read-uncommitted", "info x1 y1; x=1; x2 y2; y=2", "valid"),
+        ("list-append", "read-uncommitted", "x1 y1; x2 y2; x=21; x=12 y=21", "unknown"),
+        ("list-append", "strict-serializable", "fail x1; x1; x=1", "valid"),
+        ("rw-register", "read-uncommitted", "fail x1; x=1 x2; x=2 x1", "valid"),
+    ],
+)
+def test_no_anomaly_is_reported_without_proof(model, level, history, expected):
+    assert verdict(model, list(events_of(model, history)), consistency=level) == expected

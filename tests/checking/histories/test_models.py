@@ -130,6 +130,8 @@ def test_history_whose_reads_show_no_change_is_unknown(checker: str, history: li
 def test_initial_state_is_respected() -> None:
     assert anomaly_names("set", op("read", None, [1]), [1]) == []
     assert anomaly_names("set", op("read", None, []), [1]) == ["lost"]
+    with pytest.raises(InconclusiveError):
+        anomaly_names("set", [*op("read", None, [0]), *op("add", 1)], [0])
     assert anomaly_names("counter", op("read", None, 7), 7) == []
     assert anomaly_names("bank", op("read", None, {"a": 7}), {"a": 5, "b": 5}) == ["wrong-total"]
 

@@ -12,6 +12,7 @@ error-bug = Internal error. See the server log for details.
 error-run-not-found = Run { $run } not found.
 error-scenario-invalid = Invalid scenario: { $problem }.
 error-no-read = The history has no successful read, so the { $model } cannot be checked.
+error-no-write-order = Reads disagree on the order of committed appends, so write cycles cannot be ruled out.
 error-nothing-read = No read shows an acknowledged change, so the { $model } cannot be checked.
 error-model-value = { $field } must be { $expected } for the { $model } model (got { $value })
 error-did-you-mean = Did you mean { $name }?

@@ -12,6 +12,7 @@ error-bug = 内部错误，详情见服务器日志。
 error-run-not-found = 找不到运行 { $run }。
 error-scenario-invalid = 场景无效：{ $problem }。
 error-no-read = 历史中没有成功的读操作，无法检查 { $model }。
+error-no-write-order = 各次读取中已提交追加的顺序不一致，无法排除写循环。
 error-nothing-read = 没有任何读操作显示已确认的更改，无法检查 { $model }。
 error-model-value = 在 { $model } 模型中，{ $field } 必须是{ $expected }（实际为 { $value }）
 error-did-you-mean = 你是想输入 { $name } 吗？
