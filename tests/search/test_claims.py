@@ -14,6 +14,7 @@ from app.experiments.search.trial import replay, trial
 from app.scenarios import load_scenario
 from app.world.scenario import scenario_from, to_plain
 from app.world.variants import in_protocol
+from tests.support.found_seeds import first_found
 
 SEARCH = load_scenario("search")
 INITIAL = {
@@ -22,10 +23,14 @@ INITIAL = {
 }
 
 
-def first_false_claim(scenario, code):
-    """Return the first outcome that ends with this claim."""
-    outcomes = (trial(scenario, seed) for seed in range(1_000))
-    return next(one for one in outcomes if one.violation is not None and one.violation.code == code)
+def first_false_claim(request, scenario, code):
+    """Return an outcome that ends with this claim."""
+
+    def attempt(seed):
+        outcome = trial(scenario, seed)
+        return outcome if outcome.violation and outcome.violation.code == code else None
+
+    return first_found(request, range(1_000), attempt)
 
 
 @pytest.mark.parametrize(
@@ -50,23 +55,23 @@ def test_claims_are_checked_unless_a_bug_is_planted(switch, is_checked):
         ("forgets-lease-on-restart", "claim-grant-broken"),
     ],
 )
-def test_planted_bug_makes_a_claim_false(bug, code, monkeypatch):
+def test_planted_bug_makes_a_claim_false(bug, code, monkeypatch, request):
     monkeypatch.setattr(harness, "is_inspected", lambda scenario: True)
-    verdict = first_false_claim(plant_bug(SEARCH, bug), code).violation
+    verdict = first_false_claim(request, plant_bug(SEARCH, bug), code).violation
     assert verdict.check == "claims"
     assert describe_verdict(verdict).startswith(verdict.fields["node"])
 
 
 @pytest.mark.slow
-def test_lease_that_outlasts_its_grants_is_found(monkeypatch):
+def test_lease_that_outlasts_its_grants_is_found(monkeypatch, request):
     monkeypatch.setattr(reads, "held_for_us", lambda granted_us, drift_ppm_max: 2 * granted_us)
-    assert first_false_claim(in_protocol(SEARCH, "raft"), "claim-lease").violation.check == "claims"
+    assert first_false_claim(request, in_protocol(SEARCH, "raft"), "claim-lease").violation.check == "claims"
 
 
 @pytest.mark.slow
-def test_false_claim_replays_and_ends_its_finding(monkeypatch):
+def test_false_claim_replays_and_ends_its_finding(monkeypatch, request):
     monkeypatch.setattr(Leader, "reconcile", lambda self, chosen, chosen_to: True)
-    found = first_false_claim(SEARCH, "claim-notice")
+    found = first_false_claim(request, SEARCH, "claim-notice")
     scenario = draw_overrides(SEARCH, found.seed).apply(SEARCH)
     assert replay(scenario, found.seed, found.steps, found.violated_us).violation == found.violation
     assert replay(scenario, found.seed, found.steps, found.violated_us - 1).violation is None

@@ -5,6 +5,7 @@ import pytest
 from app.experiments.search.trial import trial
 from app.i18n import has_message
 from app.scenarios import load_scenario
+from tests.support.found_seeds import first_found
 
 BUGS = {
     "pod-runs-twice": ("control_plane.node_watch.is_abandoned", lambda pod, node, *_: pod.terminating and not node.ready),
@@ -17,11 +18,10 @@ BUGS = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("code", BUGS)
-def test_planted_bug_is_found(monkeypatch, code):
+def test_planted_bug_is_found(monkeypatch, code, request):
     target, replacement = BUGS[code]
     monkeypatch.setattr(f"app.orchestration.{target}", replacement)
     monkeypatch.setattr("app.experiments.search.trial.LOST_NODES_PPM", 1_000_000)
     scenario = load_scenario("search-tasks")
-    violations = (trial(scenario, seed).violation for seed in range(60))
-    assert next(filter(None, violations)).code == code
+    assert first_found(request, range(60), lambda seed: trial(scenario, seed).violation).code == code
     assert has_message(f"verdict-{code}")

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 import pytest
 
 from app.consensus.commands import AddReplica, RemoveReplica
@@ -12,10 +14,9 @@ from app.faults.bit_rot import RotDisk
 from app.faults.wipe import WipeDisk
 from app.scenarios import load_scenario
 from app.vocabulary.commands import RestartNode
+from tests.support.found_seeds import first_found
 
 SCENARIO = load_scenario("search")
-STALE_JOIN_SEEDS = range(590, 660)
-"""Seeds in which the search delays a join request long enough to cause harm."""
 
 
 def new_harness() -> Harness:
@@ -110,30 +111,23 @@ def test_damaged_replica_does_not_count_as_intact() -> None:
 
 
 @pytest.mark.slow
-def test_search_combines_membership_changes_and_wipes() -> None:
-    """Some trials must have both, and some must have more than one wipe."""
-    wiped = combined = 0
-    for seed in STALE_JOIN_SEEDS:
+@pytest.mark.parametrize(("wipes", "removals"), [(2, 0), (1, 1)])
+def test_search_combines_membership_changes_and_wipes(wipes: int, removals: int, request) -> None:
+    def attempt(seed: int) -> bool:
         outcome = trial(SCENARIO, seed)
         assert outcome.violations == (), seed
-        commands = [step.command for step in outcome.steps]
-        wipes = sum(isinstance(command, WipeDisk | RotDisk) for command in commands)
-        wiped += wipes > 1
-        combined += wipes > 0 and any(isinstance(command, RemoveReplica) for command in commands)
-    assert wiped
-    assert combined
+        kinds = Counter(type(step.command) for step in outcome.steps)
+        return kinds[WipeDisk] + kinds[RotDisk] >= wipes and kinds[RemoveReplica] >= removals
+
+    assert first_found(request, range(100), attempt)
 
 
 @pytest.mark.slow
-def test_accepting_stale_join_request_is_detected(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_accepting_stale_join_request_is_detected(monkeypatch: pytest.MonkeyPatch, request) -> None:
     """The planted bug accepts every join request, including a late one from an old incarnation."""
     monkeypatch.setattr(Membership, "is_current", lambda self, join_request: True)
-    for seed in STALE_JOIN_SEEDS:
-        verdict = trial(SCENARIO, seed).violation
-        if verdict is not None:
-            assert (verdict.check, verdict.code) == ("progress", "seat-given-away")
-            return
-    raise AssertionError("no seed shows it")
+    verdict = first_found(request, range(3_000), lambda seed: trial(SCENARIO, seed).violation)
+    assert (verdict.check, verdict.code) == ("progress", "seat-given-away")
 
 
 def test_replica_that_adopted_a_pending_admission_does_not_make_up_for_another_disk() -> None:

@@ -1,4 +1,4 @@
-"""The search finds unplanted bugs that need flexible quorums, tied ballots or a non-voter in the right place."""
+"""The search finds unplanted bugs that need flexible quorums, tied ballots, a late reply or a non-voter."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from app.consensus.multipaxos.leader import Leader
 from app.consensus.raft.server import Server
 from app.experiments.search.trial import trial
 from app.scenarios import load_scenario
+from tests.support.found_seeds import first_found
 from tests.support.source_edits import edit
 
 BUGS = {
@@ -36,13 +37,19 @@ BUGS = {
         "self.voter.may_vote(ballot)",
         "ballot.round > self.voter.promised.round",
     ),
+    "counts-replies-of-earlier-terms": (
+        "search:raft",
+        Server._on_append_reply,
+        "message.ballot != leader.ballot",
+        "False",
+    ),
 }
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", list(BUGS))
-def test_bug_is_found_within_500_seeds(name, monkeypatch):
+def test_bug_is_found_within_500_seeds(name, monkeypatch, request):
     scenario, *change = BUGS[name]
     edit(monkeypatch, *change)
     loaded = load_scenario(scenario)
-    assert any(trial(loaded, seed).violation for seed in range(500))
+    assert first_found(request, range(500), lambda seed: trial(loaded, seed).violation)

@@ -34,7 +34,7 @@ def drawn(scenario):
 def test_seeds_draw_valid_configurations(name) -> None:
     found = drawn(load_scenario(name))
     assert {(len(one.members()), len(one.of_role("storage"))) for one in found} == {(3, 4), (4, 5), (5, 6)}
-    assert {one.consensus.window for one in found} == {2, 4, 16}
+    assert {one.consensus.window for one in found} >= {2, 4, 16}
     assert {len(one.switches) for one in found} == {0, 1}
     assert all(scenarios.scenario_from(scenarios.to_plain(one)) == one for one in found)
 

@@ -14,29 +14,12 @@ from app.protocols import PROTOCOLS
 from app.scenarios import load_scenario
 from tests.mutation.__main__ import harmless_mutants
 from tests.mutation.mutants import all_mutants
+from tests.support.found_seeds import first_found
 from tests.support.seeds import wide
 
 SEARCH = load_scenario("search")
 BUGS = [bug for name in SEARCHABLE_PROTOCOLS for bug in PROTOCOLS[name].switches]
 CONTROLS = [control for name in SEARCHABLE_PROTOCOLS for control in PROTOCOLS[name].controls]
-LATE_SEEDS = {
-    "counts-earlier-incarnations": 208,
-    "forgets-lease-on-restart": 142,
-    "forgotten-session-starts-anew": 33,
-    "lease-counted-from-answer": 118,
-    "old-retry-takes-effect": 66,
-    "raft-changes-members-too-early": 36,
-    "raft-forgets-vote-on-restart": 190,
-    "reports-promised-ballot": 107,
-    "trimmed-slot-looks-empty": 166,
-}
-"""The seed that finds a bug is tried first. An outdated entry only makes its test slower."""
-
-
-def first_violation(switch, count):
-    scenario = plant_bug(SEARCH, switch)
-    seeds = sorted(range(count), key=lambda seed: seed != LATE_SEEDS.get(switch))
-    return next(filter(None, (trial(scenario, seed).violation for seed in seeds)), None)
 
 
 def test_planted_bugs_carry_no_hints():
@@ -45,9 +28,9 @@ def test_planted_bugs_carry_no_hints():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS, ids=lambda bug: bug.id)
-def test_planted_bug_is_found_within_500_seeds(bug):
-    verdict = first_violation(bug.id, 500)
-    assert verdict is not None
+def test_planted_bug_is_found_within_500_seeds(bug, request):
+    scenario = plant_bug(SEARCH, bug.id)
+    verdict = first_found(request, range(500), lambda seed: trial(scenario, seed).violation)
     assert verdict.check in bug.caught_by
 
 
@@ -55,19 +38,14 @@ def test_planted_bug_is_found_within_500_seeds(bug):
 @pytest.mark.parametrize("control", CONTROLS, ids=lambda control: control.id)
 @pytest.mark.parametrize("seeds", wide([8, 40], in_ci=1))
 def test_harmless_variant_is_not_reported(control, seeds):
-    assert first_violation(control.id, seeds) is None
+    scenario = plant_bug(SEARCH, control.id)
+    assert [trial(scenario, seed).violation for seed in range(seeds)] == [None] * seeds
 
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="mutants run in forked processes")
-@pytest.mark.parametrize(
-    "mutant",
-    [
-        "raft Server._on_append_reply: drop operand `message.ballot != leader.ballot`",
-        "raft Server.on_start: drop statement `self.grants.begin(at.now_us)`",
-    ],
-)
-def test_bug_that_is_not_planted_is_found_within_500_seeds(mutant):
+def test_bug_that_is_not_planted_is_found_within_500_seeds():
+    mutant = "raft Server.on_start: drop statement `self.grants.begin(at.now_us)`"
     command = [sys.executable, "-m", "tests.mutation", "--seconds", "200", "--match", mutant]
     output = subprocess.check_output(command, text=True, cwd=Path(__file__).parents[2])
     assert "Killed 1 of 1" in output

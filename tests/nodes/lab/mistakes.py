@@ -6,17 +6,12 @@ from tests.nodes.lab.stages import Edits
 
 
 class Mistake(NamedTuple):
-    """A mistake.
-
-    rule: a pattern for the message of the stage's command.
-    seed: where the tests start, because it catches the mistake, in Python if there is a choice. `sweep.py` prints it.
-    """
+    """A mistake. `rule` is a pattern for the message of the stage's command."""
 
     stage: int
     rule: str
     python: Edits | None
     go: Edits | None
-    seed: int = 0
 
 
 MISTAKES = {
@@ -31,14 +26,12 @@ MISTAKES = {
         "One leader per term|each counted once",
         {"self.votes.add(voter)": "self.votes.add(len(self.votes))"},
         {"r.votes[voter] = true": "r.votes[string(rune(len(r.votes)))] = true"},
-        seed=1,
     ),
     "counts-stale-votes": Mistake(
         1,
         "One leader per term",
         {" and vote.term == self.current_term": ""},
         {" && vote.Term == r.currentTerm": ""},
-        seed=35,
     ),
     "keeps-leading-in-a-higher-term": Mistake(
         1, "One leader per term", {"            self.role = FOLLOWER\n": ""}, {"\t\tr.role = Follower\n": ""}
@@ -87,14 +80,12 @@ MISTAKES = {
         "Agreement on committed entries",
         {"request.leader_commit, matched": "request.leader_commit, self.last_index"},
         None,
-        seed=6,
     ),
     "keeps-match-index": Mistake(
         2,
         "while at most",
         {"dict.fromkeys(self.node.peers, 0)": "self.match_index or dict.fromkeys(self.node.peers, 0)"},
         None,
-        seed=113,
     ),
     "does-not-count-itself": Mistake(
         2, "(?s)cut off.*including its own", {"sorted([self.last_index,": "sorted([0,"}, None
@@ -125,21 +116,18 @@ MISTAKES = {
         "One vote per term",
         {"        self.voted_for = vote\n": ""},
         {"\tr.votedFor = saved.Vote\n": ""},
-        seed=3,
     ),
     "does-not-save-the-log": Mistake(
         3,
         "Leader completeness|Agreement on committed entries",
         {"        self.log += [Entry(*entry) for entry in entries]\n": ""},
         {"\tr.log = slices.Clone(saved.Log)\n": ""},
-        seed=1,
     ),
     "replies-before-saving": Mistake(
         3,
         "Terms must never decrease|One vote per term",
         {"        state = [": "        self.flush()\n        state = ["},
         {"\tif r.currentTerm != saved.Term": "\tr.flush()\n\tif r.currentTerm != saved.Term"},
-        seed=1,
     ),
     "overwrites-its-file": Mistake(
         3,
@@ -150,13 +138,11 @@ MISTAKES = {
             "\t\tmust(os.Rename(file.Name(), r.statePath()))\n": "",
             "os.IsNotExist(err)": "!json.Valid(text)",
         },
-        seed=6,
     ),
     "no-fsync": Mistake(
         3,
         "Terms must never decrease|One (vote|leader) per term|Leader completeness",
         None,
         {"\t\tmust(file.Sync())\n": "", "os.IsNotExist(err)": "!json.Valid(text)"},
-        seed=1,
     ),
 }

@@ -14,6 +14,7 @@ from app.nodes.harness.wasm.go import build
 from tests.nodes.lab.mistakes import MISTAKES
 from tests.nodes.lab.stages import TUTORIAL, run_seeds, tutorial_command, write_program
 from tests.nodes.scripted import synod
+from tests.support.found_seeds import first_found
 from tests.support.required import runs_node_programs
 
 STAGES = (1, 2, 3)
@@ -24,10 +25,15 @@ def in_empty_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
 
-def assert_caught(folder, language, name):
+def assert_caught(request, folder, language, name):
     mistake = MISTAKES[name]
     program = write_program(folder, language, mistake.stage, getattr(mistake, language))
-    report = run_seeds(program, mistake.stage, [mistake.seed, *range(200)])
+
+    def attempt(seed):
+        report = run_seeds(program, mistake.stage, [seed])
+        return None if report["verdict"] == "valid" else report
+
+    report = first_found(request, range(200), attempt)
     assert report["verdict"] == "invalid", report["reason"]
     assert re.search(mistake.rule, report["reason"])
 
@@ -81,8 +87,8 @@ def test_previous_stage_does_not_pass(tmp_path, stage, verdict, words):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name, mistake in MISTAKES.items() if mistake.python])
-def test_mistake_is_caught(tmp_path, name):
-    assert_caught(tmp_path, "python", name)
+def test_mistake_is_caught(tmp_path, name, request):
+    assert_caught(request, tmp_path, "python", name)
 
 
 @pytest.mark.slow
@@ -106,8 +112,8 @@ def test_unfinished_go_program_compiles(go, tmp_path, stage):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["no-fsync", "overwrites-its-file"])
-def test_unsafe_file_is_caught(go, tmp_path, name):
-    assert_caught(tmp_path, "go", name)
+def test_unsafe_file_is_caught(go, tmp_path, name, request):
+    assert_caught(request, tmp_path, "go", name)
 
 
 @pytest.mark.slow
