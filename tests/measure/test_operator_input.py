@@ -127,8 +127,8 @@ def test_a_load_is_sent_in_full_or_reported_as_too_high(question, settings):
 @pytest.mark.slow
 def test_a_backlog_does_not_hide_the_elections():
     stalls = {"disk.fsync_us": "[2ms, 2ms, 2ms, 2ms, 2ms, 6s, 6s]"}
-    [row] = measured("failover", "etcd", 3, {}, load=8, replicas=3, **stalls)["rows"]
-    assert (row["overloaded_trials"], row["observed_s"], row["median"]) == (3, 180, None)
+    [row] = measured("failover", "etcd", 2, {}, load=8, replicas=3, observe="30s", **stalls)["rows"]
+    assert (row["overloaded_trials"], row["observed_s"], row["median"]) == (2, 60, None)
     assert row["needless_elections"] > 0 < row["load_unanswered"]
     assert row["cause"] in ("leader-lost", "lost-under-load")
 

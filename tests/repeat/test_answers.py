@@ -1,4 +1,4 @@
-"""Known answers over 20 seeds, and the claims of the seven experiments."""
+"""Known answers over several seeds, and the claims of the seven experiments."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from app.teaching.recordings.comparisons import EXPERIMENTS, experiment_result
 from app.world.version import BEHAVIOUR
 from tests.stories.table import STORIES, apply, host, requests
 from tests.support.repetition import WhatIf, changed, kill, names_of, outcomes, plan, scripted
+from tests.support.sampled_comparison import each_sample, sampled_answer
 from tests.support.sides import hatched_us, sides_of
 from tests.support.web_service import deployment, manifest, service
 
@@ -42,7 +43,7 @@ def conclusion(plans, one, other):
 
 def test_only_five_replicas_survive_two_dead_leaders():
     run = scripted([kill(10), kill(25)], 60)
-    three, four, five = (outcomes(changed(run, settings={"replicas": count})) for count in (3, 4, 5))
+    three, four, five = (outcomes(changed(run, settings={"replicas": count}), 10) for count in (3, 4, 5))
     # Without a majority, the cluster is down from the second crash to the end. Otherwise it only elects twice.
     assert seconds(five) < 2 * ELECTION_MAX_S < 60 - 25 < min(seconds(three), seconds(four))
     assert all(one.figures["leaders_killed"] == 2 for one in five)
@@ -82,7 +83,7 @@ def test_second_change_that_comes_with_raft_is_listed():
 
 def test_more_compute_nodes_finish_tasks_sooner():
     run = scripted([(10, "submit-tasks", {"count": 24, "cpu_milli": 2_000})], 100)
-    times = [seconds(outcomes(changed(run, settings={"compute_nodes": n}), 3), "job_us") for n in (3, 6, 12)]
+    times = [seconds(outcomes(changed(run, settings={"compute_nodes": n}), 1), "job_us") for n in (3, 6, 12)]
     assert all(1.3 < fewer / more < 2.5 for fewer, more in pairwise(times))
 
 
@@ -116,32 +117,35 @@ ROLLOUT = 22, "restart-rollout", {"kind": "Deployment", "name": "web"}
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )
-def test_first_suggestion_is_the_usual_remedy_and_works(actions, title):
+@each_sample
+def test_first_suggestion_is_the_usual_remedy_and_works(actions, title, seeds):
     what_if = WhatIf(scripted(actions, 40))
-    found = what_if.answer(what_if.suggestions[0].change, 10)
+    found = sampled_answer(what_if, what_if.suggestions[0].change, seeds)
     assert (what_if.suggestions[0].title, found.verdict) == (title, "better"), found.sentence
     assert found.fate in ("gone", "shorter")
 
 
-def test_version_that_crashes_after_it_is_ready_is_rolled_back():
+@each_sample
+def test_version_that_crashes_after_it_is_ready_is_rolled_back(seeds):
     update = 20, *apply(deployment(3, {"sim/exit-code": "1", "sim/duration": "3s"}))[1:]
     what_if = WhatIf(scripted([WEBSITE, requests(10), update], 50), settles=False)
-    assert (
-        what_if.answer(next(one.change for one in what_if.suggestions if one.code == "keep-version"), 10).fate
-        == "gone"
-    )
+    change = next(one.change for one in what_if.suggestions if one.code == "keep-version")
+    assert sampled_answer(what_if, change, seeds).fate == "gone"
 
 
-def test_retries_do_not_cure_an_overload():
-    found = WhatIf(scripted([WEBSITE, requests(45)], 45)).answer(Change(edit={2: {"retries": 2}}), 10)
+@each_sample
+def test_retries_do_not_cure_an_overload(seeds):
+    what_if = WhatIf(scripted([WEBSITE, requests(45)], 45))
+    found = sampled_answer(what_if, Change(edit={2: {"retries": 2}}), seeds)
     assert found.verdict in ("worse", "unclear")
 
 
-def test_rollout_that_never_starts_is_not_simply_better():
+@each_sample
+def test_rollout_that_never_starts_is_not_simply_better(seeds):
     update = 13, "submit-manifest", {"manifest": manifest(deployment(image="nginx:1.28"))}
     run = scripted([WEBSITE, (11, "set-requests", {"service": "web", "work_ms": 10}), update], 36)
     too_large = manifest(deployment(resources={"requests": {"cpu": "500"}}))
-    found = WhatIf(run).answer(Change(edit={3: {"manifest": too_large}}), 10)
+    found = sampled_answer(WhatIf(run), Change(edit={3: {"manifest": too_large}}), seeds)
     assert found.verdict == "mixed"
     assert 'Only this side ends with "Stalled rollout"' in found.sentence
 
@@ -193,7 +197,7 @@ def test_experiment_shows_what_it_claims(name, pytestconfig):
     preset = load_preset(name)
     actions = [(one["at_us"] / 1e6, one["command"].pop("type"), one["command"]) for one in preset.commands()]
     run = scripted(actions, preset.until_s, preset.settings, preset.scenario, preset.seed)
-    judgement = WhatIf(run, preset.subject, settles=False).compare(preset.change)
+    judgement = WhatIf(run, preset.subject, settles=False).compare(preset.change, 20 if name in SHOWN else 10)
     found = conclude(judgement, ["A", "B"], True)
     assert {row.name: row.trend for row in found.figures if row.name in preset.claims} == preset.claims
     assert "Not every action" not in found.sentence

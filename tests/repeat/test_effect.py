@@ -11,6 +11,7 @@ from app.experiments.repeat.trial import Trial, seed_trial, simulate
 from tests.repeat.failures import FAILURES
 from tests.stories.table import ONE_CORE, apply, heal, requests, split, write
 from tests.support.repetition import WhatIf, described, kill, names_of, plan, scripted
+from tests.support.sampled_comparison import each_sample, sampled, sampled_answer
 from tests.support.web_service import PROBE, autoscaler, deployment, manifest, service
 
 pytestmark = pytest.mark.slow
@@ -25,10 +26,11 @@ def autoscaled_website(pods, most):
     return service(), deployment(pods, resources=ONE_CORE), autoscaler(most)
 
 
-def test_pods_that_an_autoscaler_removes_are_no_remedy():
+@each_sample
+def test_pods_that_an_autoscaler_removes_are_no_remedy(seeds):
     load = 16, "set-requests", {"service": "web", "rate": 28, "queue": 10}
     what_if = WhatIf(scripted([apply(*autoscaled_website(1, 2)), load], 45), settles=False)
-    judgement = what_if.compare(applying(*autoscaled_website(5, 2)), 7)
+    judgement = sampled(what_if, applying(*autoscaled_website(5, 2)), seeds)
     found = described(judgement)
     assert (found.verdict, found.label, found.price) == ("unclear", "Did not take effect", "")
     assert found.effects.startswith("The autoscaler set web to 2 pods instead of 5.")
@@ -42,15 +44,16 @@ def test_pods_without_room_are_not_priced():
     assert (names_of(judgement)[1], described(judgement).price) == ("9 pods (2 in effect)", "1 more pod")
 
 
-def test_rollout_may_finish_and_never_deploying_is_less_work():
+@each_sample
+def test_rollout_may_finish_and_never_deploying_is_less_work(seeds):
     rolling = deployment(3, {"sim/listen-after": "3s"}, **PROBE)
     recreated = rolling | {"spec": rolling["spec"] | {"strategy": {"type": "Recreate"}}}
     update = 20, "set-image", {"kind": "Deployment", "name": "web", "image": "nginx:1.28"}
     what_if = WhatIf(scripted([apply(service(), recreated), requests(4), update], 42))
-    found = what_if.answer(applying(service(), rolling), 8)
+    found = sampled_answer(what_if, applying(service(), rolling), seeds)
     assert (found.verdict, found.fate) == ("better", "gone"), found.sentence
     assert found.price.startswith("two versions need room to run at once; rollouts take")
-    dropped = what_if.answer(Change(remove=[3]), 8)
+    dropped = sampled_answer(what_if, Change(remove=[3]), seeds)
     assert (dropped.verdict, dropped.price) == ("mixed", "the new version is not deployed")
 
 
@@ -58,10 +61,13 @@ def test_rollout_may_finish_and_never_deploying_is_less_work():
     ("name", "code", "price"),
     [("flaky-job", "backoff-limit", "a broken Job takes longer to fail"), ("bare-pod", "deployment", "")],
 )
-def test_side_that_keeps_the_work_going_is_better(name, code, price):
+@each_sample
+def test_side_that_keeps_the_work_going_is_better(name, code, price, seeds):
     failure = FAILURES[name]
     what_if = WhatIf(scripted(failure.actions, failure.until_s, failure.settings))
-    found = what_if.answer(next(row.change for row in what_if.suggestions if row.code == code), 8)
+    found = sampled_answer(
+        what_if, next(row.change for row in what_if.suggestions if row.code == code), seeds
+    )
     assert (found.label, found.price) == ("Better", price), found.sentence
 
 

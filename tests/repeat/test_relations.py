@@ -11,6 +11,7 @@ from app.experiments.repeat.judgement import Judgement
 from app.experiments.repeat.subject import CONSENSUS, group_of
 from tests.stories.table import STORIES, apply, host
 from tests.support.repetition import WhatIf, kill, scripted
+from tests.support.sampled_comparison import each_sample, sampled
 from tests.support.seeds import wide
 from tests.support.web_service import deployment
 
@@ -56,16 +57,20 @@ def test_verdict_is_fair_and_mirrored(seed):
     ),
 )
 @pytest.mark.parametrize("wait_s", [0.5, 60, 400])
-def test_waiting_longer_before_asking_never_hides_a_gain(name, wait_s):
+@each_sample
+def test_waiting_longer_before_asking_never_hides_a_gain(name, wait_s, seeds):
     actions = STORIES[name].actions
     what_if = WhatIf(scripted(actions, actions[-1][0] + wait_s))
-    assert what_if.compare(what_if.suggestions[0].change, 10).verdict == "better"
+    assert sampled(what_if, what_if.suggestions[0].change, seeds).verdict == "better"
 
 
 @pytest.mark.parametrize("until_s", wide([240, 30, 170, 600], in_ci=1))
-def test_slow_eviction_is_simulated_to_its_end(until_s):
+@each_sample
+def test_slow_eviction_is_simulated_to_its_end(until_s, seeds):
     settings = {"clients.per_1000_s": 0, "replicas": 1}
     what_if = WhatIf(scripted([apply(deployment(1)), kill(20, host("web"))], until_s, settings, "datacenter"))
-    found = what_if.compare(next(one.change for one in what_if.suggestions if one.code == "toleration"), 8)
+    found = sampled(
+        what_if, next(one.change for one in what_if.suggestions if one.code == "toleration"), seeds
+    )
     old_us, new_us = found.main.means
     assert (found.fate, found.main.open, round((old_us - new_us) / 1e6)) == ("shorter", [0, 0], 270)

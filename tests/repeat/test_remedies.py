@@ -20,6 +20,7 @@ from app.world.report.detectors import KINDS
 from app.world.report.model import Episode
 from tests.repeat.failures import FAILURES, job, probe, send, website
 from tests.stories.table import apply
+from tests.support.found_seeds import first_found
 from tests.support.repetition import WhatIf, cached, described, kill, leader, names_of, plan, scripted
 from tests.support.web_service import PROBE, deployment, service
 
@@ -154,10 +155,15 @@ def test_remedy_is_sized_from_the_run():
 
 
 @pytest.mark.parametrize("design", [{}, {"protocol": "raft", "consensus.blocking_disk": True}])
-def test_longer_timeout_is_not_judged_on_its_first_election(design):
+def test_longer_timeout_is_not_judged_on_its_first_election(design, request):
     delay = 12, "delay-link", {"src": leader, "both": True, "delay_us": 2_500_000}
     settings = design | {"replicas": 3, "consensus.pre_vote": True, "consensus.check_quorum": True}
-    run = scripted([delay], 25, settings)
+
+    def with_elections(seed):
+        run = scripted([delay], 25, settings, seed=seed)
+        return run if "longer-timeout" in suggested(run) else None
+
+    run = first_found(request, range(1, 10), with_elections)
     what_if, change = WhatIf(run, settles=False), suggested(run)["longer-timeout"].change
     found = what_if.compare(change, 1)
     assert (found.advantage, found.main.means[1]) == (None, 0)

@@ -13,11 +13,16 @@ from app.experiments.repeat.remedy_list import describe_list
 from app.experiments.repeat.text import conclude
 from app.i18n import span_text
 from app.vocabulary.ids import MS, SECOND
+from synod import Run
 from tests.support.repetition import WhatIf, described, leader, plan, scripted, unanimous
 
 
 def slow_disk(times: int, at_s: int = 5, node: object = leader) -> tuple[int, str, dict[str, object]]:
     return at_s, "slow-disk", {"node": node, "times": times}
+
+
+def follower(run: Run) -> str:
+    return "s1" if leader(run) != "s1" else "s2"
 
 
 def ask(*actions: object, until_s: int = 15, **settings: object) -> WhatIf:
@@ -51,7 +56,7 @@ def test_heading_states_the_latency_that_the_log_has() -> None:
 
 
 def test_handover_that_ends_a_slowdown_is_not_the_subject() -> None:
-    what_if = ask(slow_disk(30), (15, "transfer-leadership", {"node": "s3"}), until_s=20)
+    what_if = ask(slow_disk(30), (15, "transfer-leadership", {"node": follower}), until_s=20)
     assert [episode.kind for episode in what_if.baseline.episodes] == ["no-leader"]
     assert remedy(what_if, "sound-disks").main.name == SLOWDOWN
 
@@ -71,7 +76,7 @@ def test_timeout_that_keeps_a_slow_leader_is_no_plain_gain() -> None:
 
 
 def test_leadership_is_not_moved_for_a_slow_follower() -> None:
-    what_if = ask(slow_disk(300, node=lambda run: "s1" if leader(run) != "s1" else "s2"))
+    what_if = ask(slow_disk(300, node=follower))
     assert "move-leader" not in [one.code for one in what_if.suggestions]
 
 

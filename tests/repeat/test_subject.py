@@ -24,6 +24,7 @@ from tests.stories.table import (
     write,
 )
 from tests.support.repetition import WhatIf, described, kill, names_of, plan, scripted
+from tests.support.sampled_comparison import SEEDS, each_sample, sampled, sampled_answer
 from tests.support.web_service import deployment, manifest, service
 
 S = 1_000_000
@@ -132,24 +133,29 @@ def case(name, *values, marks=slow):
         ),
     ],
 )
-def test_verdict(actions, until_s, change, verdict, words):
-    found = WhatIf(scripted(actions, until_s)).answer(change, 10)
+@each_sample
+def test_verdict(actions, until_s, change, verdict, words, seeds):
+    # Only different seeds can show that a difference is noise.
+    count = SEEDS if words == "about the same" else seeds
+    found = sampled_answer(WhatIf(scripted(actions, until_s)), change, count)
     assert (found.verdict, words in found.sentence) == (verdict, True), found.sentence
 
 
 @slow
-def test_faster_requests_do_not_make_up_for_a_stuck_rollout():
+@each_sample
+def test_faster_requests_do_not_make_up_for_a_stuck_rollout(seeds):
     bad = 20, *STORIES["bad-rollout"].actions[1][1:]
     what_if = WhatIf(
         scripted([apply(service(), deployment(resources=ONE_CORE)), requests(15), bad], 40), "rollout-stalled"
     )
-    found = what_if.answer(Change(edit={2: {"policy": "least-requests"}}), 10)
+    found = sampled_answer(what_if, Change(edit={2: {"policy": "least-requests"}}), seeds)
     assert (found.verdict, found.fate) == ("unclear", "same")
 
 
 @slow
-def test_work_that_has_not_ended_is_too_early_to_tell():
-    found = WhatIf(scripted(TASKS, 15), settles=False).answer(Change({"compute_nodes": 1}), 10)
+@each_sample
+def test_work_that_has_not_ended_is_too_early_to_tell(seeds):
+    found = sampled_answer(WhatIf(scripted(TASKS, 15), settles=False), Change({"compute_nodes": 1}), seeds)
     assert (found.verdict, found.fate) == ("unclear", "too-early")
 
 
@@ -161,9 +167,10 @@ def test_queue_is_followed_to_its_end_even_between_two_tasks(until_s):
 
 
 @slow
-def test_slow_disks_without_a_failure_get_a_remedy():
+@each_sample
+def test_slow_disks_without_a_failure_get_a_remedy(seeds):
     what_if = WhatIf(scripted([write(10)], 20, {"disk_sync": "400ms"}))
-    assert what_if.answer(what_if.suggestions[0].change, 10).verdict == "better"
+    assert sampled(what_if, what_if.suggestions[0].change, seeds).verdict == "better"
 
 
 def test_each_outage_is_its_own_subject():
