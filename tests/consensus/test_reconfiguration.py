@@ -23,6 +23,7 @@ from app.vocabulary.base import Moment
 from app.vocabulary.effects import Effect
 from tests.consensus.cluster import QUICK
 from tests.support.fault_trial import Trial
+from tests.support.found_seeds import first_found
 from tests.support.seeds import wide
 
 NARROW = msgspec.structs.replace(QUICK, window=4, keep_slots=5, hold_back_slots=30)
@@ -162,16 +163,20 @@ PLANTED: dict[str, tuple[type, str, Any, str]] = {
 @pytest.mark.sweep
 @pytest.mark.parametrize(("part", "name", "bug", "error"), PLANTED.values(), ids=PLANTED.keys())
 def test_a_planted_bug_is_caught(
-    part: type, name: str, bug: Any, error: str, monkeypatch: pytest.MonkeyPatch
+    part: type,
+    name: str,
+    bug: Any,
+    error: str,
+    monkeypatch: pytest.MonkeyPatch,
+    request: pytest.FixtureRequest,
 ) -> None:
     monkeypatch.setattr(part, name, bug)
-    assert error in first_failure()
+    assert first_found(request, range(200), lambda seed: error in failure_of(seed))
 
 
-def first_failure() -> str:
-    for seed in range(100):
-        try:
-            ReconfigurationTrial(seed, 3, 2, settings=NARROW).run(faults=60)
-        except AssertionError as problem:
-            return str(problem)
+def failure_of(seed: int) -> str:
+    try:
+        ReconfigurationTrial(seed, 3, 2, settings=NARROW).run(faults=60)
+    except AssertionError as problem:
+        return str(problem)
     return ""

@@ -70,6 +70,8 @@ def test_reads_are_monotonic_per_client(scenario: str) -> None:
 @pytest.mark.parametrize("scenario", ["classroom", "classroom:raft"])
 def test_read_from_crashed_replica_is_not_redirected(scenario: str) -> None:
     run, _, (down, *_) = idle_run(scenario)
+    run.do("put-key", client="w1", key="k", value="old")
+    run.advance("5s")
     run.do("kill-node", node=down)
     run.do("get-key", client="w1", key="k", replica=down)
     run.advance("12s")

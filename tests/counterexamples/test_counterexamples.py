@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
 from msgspec.structs import replace
@@ -58,16 +59,15 @@ def test_counterexample_file_is_well_formed(bug: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("bug", "voter", "proof", "words"),
+    ("bug", "proof", "words"),
     [
-        ("raft-votes-twice-in-a-term", "s2", 4, "s2 voted twice in term 1, for s2 and for s3"),
-        ("raft-vote-before-disk", None, 2, "with 1 vote"),
+        ("raft-votes-twice-in-a-term", 4, r"(s\d) voted twice in term \d+, for (s\d) and for (?!\2)s\d"),
+        ("raft-vote-before-disk", 2, r"()with \d votes?"),
     ],
 )
-def test_wrong_election_shows_a_second_vote_if_there_was_one(
-    bug: str, voter: str | None, proof: int, words: str
-) -> None:
+def test_wrong_election_shows_a_second_vote_if_there_was_one(bug: str, proof: int, words: str) -> None:
     finding = counterexamples.load(bug)
     assert counterexamples.replay_counterexample(finding).violation == finding.verdict
-    assert (finding.verdict.fields.get("voter"), len(finding.verdict.entries)) == (voter, proof)
-    assert words in finding.sentence
+    said = re.search(words, finding.sentence)
+    assert said, finding.sentence
+    assert (finding.verdict.fields.get("voter", ""), len(finding.verdict.entries)) == (said[1], proof)

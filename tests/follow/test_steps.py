@@ -145,8 +145,7 @@ def test_pre_vote_prevents_the_election(scenario):
 def test_a_second_proposer_adopts_the_chosen_value():
     run = FollowedRun("single-decree")
     first = run.follow(command=run.do("propose-value", node="p1", value="blue"))
-    assert [step.phase for step in first.steps] == sorted(step.phase for step in first.steps)
-    assert {step.phase for step in first.steps} == {0, 1, 2, 3, 4}
+    assert list(dict.fromkeys(step.phase for step in first.steps)) == [0, 1, 2, 3, 4]
     run.wait(5)
     second = run.follow(command=run.do("propose-value", node="p2", value="red"))
     assert find(second, "adopted-other").rule.lines[0].values["value"] == {"commands": [["propose", "blue"]]}

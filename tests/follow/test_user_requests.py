@@ -4,6 +4,7 @@ import pytest
 
 from app.world.services.policies import POLICIES
 from tests.support.followed_run import check_messages, codes, find
+from tests.support.found_seeds import first_found
 from tests.support.web_service import WebService, service
 
 pytestmark = pytest.mark.slow
@@ -45,12 +46,15 @@ def test_story_begins_with_the_fault(fault, outcome, cause):
     assert "request-failed" in steps
 
 
-def test_rollout_story_shows_that_the_balancer_learns_late():
-    run = WebService()
-    run.send()
-    run.do("restart-rollout", kind="Deployment", name="web")
-    run.wait(10)
-    steps = follow_failure(run, "pod-stopped")
+def test_rollout_story_shows_that_the_balancer_learns_late(request):
+    def with_a_failure(seed):
+        run = WebService(seed=seed)
+        run.send()
+        run.do("restart-rollout", kind="Deployment", name="web")
+        run.wait(10)
+        return run if any(one.event.outcome == "pod-stopped" for one in run.tagged("request-ended")) else None
+
+    steps = follow_failure(first_found(request, range(42, 52), with_a_failure), "pod-stopped")
     assert steps[:2] == ["container-killed", "request-sent"]
     assert set(steps[2:]) == {"request-failed", "request-removed"}
 

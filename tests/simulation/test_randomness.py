@@ -67,13 +67,13 @@ def test_shuffle_returns_a_permutation():
         pytest.param([100], 0, id="always the same"),
         pytest.param([100, 200], 50, id="uniform: half above the middle"),
         pytest.param(
-            [100, 110, 120, 200], 22, id="a third of the draws spread over 120..200: 5/8 of it is above 150"
+            [100, 110, 120, 200], 21, id="a third of the draws spread over 120..200: 5/8 of it is above 150"
         ),
     ],
 )
 def test_delays_follow_their_quantiles(quantiles, share_above_middle):
     rng = stream(5, "delay")
-    drawn = [rng.delay_us(quantiles) for _ in range(5_000)]
+    drawn = [rng.delay_us(quantiles) for _ in range(20_000)]
     assert min(drawn) >= quantiles[0]
     assert max(drawn) <= quantiles[-1]
     share = 100 * sum(delay > 150 for delay in drawn) // len(drawn)

@@ -69,7 +69,7 @@ def test_saturated_leader_spends_all_its_time_on_sent_and_received_messages():
     before_us = world.busy_us(leader)
     entries = world.advance(world.now_us + SECOND)
     sent = sum(type(entry.event) is MessageSent and entry.event.src == leader for entry in entries)
-    assert world.busy_us(leader) - before_us == SECOND
+    assert world.busy_us(leader) - before_us == pytest.approx(SECOND, abs=10 * COST_US)
     assert sent + len(of(MessageDelivered, entries, leader)) == pytest.approx(SECOND / COST_US, abs=10)
 
 

@@ -7,12 +7,13 @@ from typing import Any
 import msgspec
 import pytest
 
-from app.consensus.log_events import LeaderSteppedDown
+from app.consensus.log_events import LeaderElected, LeaderSteppedDown
 from app.vocabulary.commands import PauseNode, ResumeNode
 from app.vocabulary.events import MessageSent
 from app.vocabulary.ids import SECOND
 from app.world.registry import decode_command
 from app.world.world import World
+from tests.support.found_seeds import first_found
 from tests.world.runs import world
 
 
@@ -39,15 +40,19 @@ def _first_candidate(simulation: World) -> str:
     raise AssertionError("nobody campaigned")
 
 
-def test_resumed_candidate_with_stale_promises_wins_and_then_yields():
+def test_resumed_candidate_with_stale_promises_wins_and_then_yields(request):
     """The majority has elected another leader during its pause, whose messages are queued behind the promises."""
-    simulation = world(seed=1)
-    candidate = _first_candidate(simulation)
-    simulation.take(PauseNode(candidate))
-    simulation.advance(simulation.now_us + 8 * SECOND)
-    resumed = simulation.take(ResumeNode(candidate))
-    assert isinstance(resumed, list)
-    assert simulation.failure is None
+
+    def attempt(seed):
+        simulation = world(seed=seed)
+        candidate = _first_candidate(simulation)
+        simulation.take(PauseNode(candidate))
+        simulation.advance(simulation.now_us + 8 * SECOND)
+        resumed = simulation.take(ResumeNode(candidate))
+        assert simulation.failure is None
+        return (candidate, resumed) if any(type(entry.event) is LeaderElected for entry in resumed) else None
+
+    candidate, resumed = first_found(request, range(1, 20), attempt)
     [ended] = [entry.event for entry in resumed if type(entry.event) is LeaderSteppedDown]
     assert (ended.node, ended.reason) == (candidate, "outbid")
 

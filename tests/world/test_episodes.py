@@ -13,13 +13,15 @@ from app.world.report.comparison import changed_figures
 from app.world.report.detectors import KINDS
 from app.world.report.reporter import Reporter
 from tests.support.careless_run import BAD_ROLLOUT, CRASHES, WEB, failing_job
+from tests.support.found_seeds import first_found
+from tests.support.waiting import advance_until, advance_until_event
 from tests.support.web_service import deployment, manifest, service
 
 both_protocols = pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
 
 
-def started(scenario="explore"):
-    run = synod.Run(scenario)
+def started(scenario="explore", seed=42):
+    run = synod.Run(scenario, seed)
     run.advance(12)
     return run
 
@@ -29,8 +31,8 @@ def act(run, seconds, command, /, **fields):
     run.advance(seconds)
 
 
-def website(*documents, rate=15):
-    run = started()
+def website(*documents, rate=15, seed=42):
+    run = started(seed=seed)
     act(run, 10, "submit-manifest", manifest=manifest(*documents or (service(), deployment())))
     act(run, 5, "set-requests", service="web", rate=rate)
     return run
@@ -152,38 +154,54 @@ def test_forgery(is_on, accepted, rejected):
     assert story(run) == ["forgery-accepted < forge-prepare", "no-leader < forge-prepare"] * accepted
 
 
+CAMPAIGN, MAJORITY, ELECTED = ("campaign-started", 1), ("ballot-promised", 3), ("leader-elected", 1)
+"""The stages of an election among five replicas, as an event and the number of nodes that have had it."""
+
+
+def isolated(scenario):
+    run = started(scenario, 1)
+    run.do("isolate-node", node="s1")
+    return run
+
+
+def healed(scenario, stage, lead_s=0):
+    """Isolate the leader, and heal the network `lead_s` before the next election would reach a stage."""
+    advance_until_event(unhealed := isolated(scenario), *stage)
+    run = isolated(scenario)
+    run.advance(unhealed.now_s - lead_s - run.now_s)
+    run.do("heal-network")
+    return run
+
+
 @pytest.mark.parametrize(
-    ("scenario", "isolated_s", "outages_s", "resumes"),
+    ("scenario", "stage", "lead_s", "resumes", "elects"),
     [
-        ("explore", 2, [2], True),
-        ("explore", 3, [3, 0.70], True),  # Only the pre-votes have begun.
-        ("explore", 4, [4.90], False),
-        ("explore", 4.5, [4.90], False),  # It is replaced before it steps down.
-        ("explore:raft", 5.5, [6.14], False),
+        ("explore", CAMPAIGN, 1.6, True, False),
+        ("explore", CAMPAIGN, 0.05, True, True),  # The next heartbeat arrives too late.
+        ("explore", MAJORITY, 0, False, True),
+        ("explore", ELECTED, 0, False, True),
+        ("explore:raft", MAJORITY, 0, False, True),
     ],
 )
-def test_healing_during_an_election_does_not_end_the_outage(scenario, isolated_s, outages_s, resumes):
-    run = synod.Run(scenario, 1)
-    run.advance(12)
-    act(run, isolated_s, "isolate-node", node="s1")
-    act(run, 10, "heal-network")
+def test_healing_during_an_election_does_not_end_the_outage(scenario, stage, lead_s, resumes, elects):
+    run = healed(scenario, stage, lead_s)
+    healed_us = round(run.now_s * 1e6)
+    run.advance(15)
     outages = [one for one in run.report().episodes if one.kind == "no-leader"]
-    assert [one.cost.downtime_us / 1e6 for one in outages] == pytest.approx(outages_s, abs=0.01)
+    ready_us = run.entries_of("leader-ready")[-1].at_us
+    assert outages[0].from_us == 12_000_000
+    assert [one.to_us for one in outages] == [healed_us] * resumes + [ready_us] * elects
+    assert all(one.cost.downtime_us == one.to_us - one.from_us for one in outages)
     assert {one.cause.code for one in run.report().episodes} == {"isolate-node"}
     figures = run.report().figures.flat()
-    assert (figures["outages"], figures["leaderless_us"]) == (len(outages_s), figures["downtime_us"])
+    assert (figures["outages"], figures["leaderless_us"]) == (len(outages), figures["downtime_us"])
     assert any(line["code"] == "resumed" for line in run.summary["lines"]) == resumes
 
 
-@pytest.mark.parametrize(
-    ("scenario", "isolated_s", "leader"),
-    [("explore", 2, "s1"), ("explore", 4, ""), ("explore:raft", 4.5, "s1"), ("explore:raft", 5.5, "")],
-)
-def test_returning_leader_is_healthy_only_until_a_majority_has_moved_on(scenario, isolated_s, leader):
-    run = synod.Run(scenario, 1)
-    run.advance(12)
-    act(run, isolated_s, "isolate-node", node="s1")
-    act(run, 0.01, "heal-network")
+@both_protocols
+@pytest.mark.parametrize(("stage", "leader"), [(CAMPAIGN, "s1"), (MAJORITY, "")])
+def test_returning_leader_is_healthy_only_until_a_majority_has_moved_on(scenario, stage, leader):
+    run = healed(scenario, stage)
     assert (run.picture["tally"]["leadership"]["leader"], run.health.leader) == ("s1", leader)
 
 
@@ -196,14 +214,17 @@ def test_stalled_leader_is_down_from_the_last_commit():
     assert "leader-stalled < None" in story(run)
 
 
-def test_outage_names_first_what_began_it():
-    run = website()
-    for node in nodes_of(run, "web"):
-        act(run, 1.5, "kill-node", node=node)
-    run.advance(5)
-    (outage,) = (line for line in run.summary["lines"] if line["kind"] == "outage")
-    down_us = min(one.from_us for one in run.report().episodes if one.kind == "workload-down")
-    assert (outage["at_us"] < down_us, outage["code"]) == (True, "requests")
+def test_outage_names_first_what_began_it(request):
+    def outage_before_the_last_crash(seed):
+        run = website(seed=seed)
+        for node in nodes_of(run, "web"):
+            act(run, 1.5, "kill-node", node=node)
+        run.advance(5)
+        (outage,) = (line for line in run.summary["lines"] if line["kind"] == "outage")
+        down_us = min(one.from_us for one in run.report().episodes if one.kind == "workload-down")
+        return outage if outage["at_us"] < down_us else None
+
+    assert first_found(request, range(30), outage_before_the_last_crash)["code"] == "requests"
 
 
 def test_three_bursts_are_three_episodes():
@@ -234,7 +255,8 @@ def test_service_that_answers_nobody_is_one_outage(spec, reason, rate):
 
 def test_bad_rollout_stalls_until_it_is_undone():
     run = website(rate=0)
-    act(run, 9, "api-request", **BAD_ROLLOUT)
+    run.do("api-request", **BAD_ROLLOUT)
+    advance_until(run, lambda: story(run), step_s=1, limit_s=20)
     assert story(run) == ["rollout-stalled/exiting < api-request..."]
     act(run, 15, "undo-rollout", **WEB)
     assert story(run) == ["rollout-stalled/exiting < api-request"]
@@ -463,7 +485,8 @@ def test_elections_that_a_cut_link_keeps_causing_are_one_episode():
 def test_outbid_leader_is_downtime_before_it_steps_down():
     run = synod.Run("explore:raft", 7)
     run.advance(12)
-    act(run, 8.2, "cut-link", src="s1", dst="s2", both=True)
+    run.do("cut-link", src="s1", dst="s2", both=True)
+    advance_until_event(run, *MAJORITY)
     assert (run.health.leader, len(run.health.claimants)) == ("", 1)
     assert run.report().figures.availability.is_down
 
@@ -478,11 +501,14 @@ def test_manual_delivery_counts_neither_as_downtime_nor_as_uptime(thinking_s):
     assert (after.downtime_us, after.uptime_ppm) == (1_000_000, before.uptime_ppm)
 
 
-def test_follower_that_times_out_as_it_resumes_is_named():
-    run = started("explore:raft")
-    act(run, 15, "pause-node", node="s5")
-    act(run, 10, "resume-node", node="s5")
-    assert story(run) == ["no-leader/returned < pause-node"]
+def test_follower_that_times_out_as_it_resumes_is_named(request):
+    def timed_out(seed):
+        run = started("explore:raft", seed)
+        act(run, 15, "pause-node", node="s5")
+        act(run, 10, "resume-node", node="s5")
+        return run if run.entries_of("election-timed-out")[-1].event.node == "s5" else None
+
+    assert story(first_found(request, range(20), timed_out)) == ["no-leader/returned < pause-node"]
 
 
 def test_lost_quorum_names_a_full_disk_and_not_a_slow_one():

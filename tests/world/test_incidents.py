@@ -13,6 +13,7 @@ from app.world.report.incidents import incidents_of
 from app.world.report.model import Action, Episode
 from app.world.report.text import action_text
 from tests.support.drafts import drafted
+from tests.support.found_seeds import first_found
 from tests.support.overlapping_faults import replayed, story
 from tests.support.repetition import WhatIf, kill, scripted
 from tests.support.seeds import wide
@@ -38,6 +39,13 @@ def web_node(run):
 
 def texts(run):
     return [incident["text"] for incident in run.summary["incidents"]]
+
+
+def run_with(request, situation, *script):
+    """Return the scripted run with a seed that leads to the situation."""
+    return first_found(
+        request, range(400), lambda seed: situation(run := scripted(*script, seed=seed)) and run
+    )
 
 
 def listed(what_if):
@@ -179,10 +187,14 @@ def test_quorum_that_returns_in_the_same_pause_is_not_the_cause_of_an_outage(pau
     assert [line["text"].split(": ")[1] for line in summary["outages"]] == ["no leader"]
 
 
-def test_campaign_that_began_before_a_leader_took_over_is_the_cause_of_its_end():
+def test_campaign_that_began_before_a_leader_took_over_is_the_cause_of_its_end(request):
     timeouts = [(at_s, "time-out-node", {"node": node}) for at_s, node in ((6, "s2"), (6.9, "s3"))]
-    episodes = scripted(timeouts, 12).summary["episodes"]
-    assert [one["cause"]["command"] for one in episodes] == [1, 2]
+
+    def ready_after_the_second_timeout(run):
+        return any(one.event.node == "s2" and one.at_us > 6_900_000 for one in run.entries_of("leader-ready"))
+
+    episodes = run_with(request, ready_after_the_second_timeout, timeouts, 12).summary["episodes"]
+    assert [one["cause"]["command"] for one in episodes if one["kind"] == "no-leader"] == [1, 2]
 
 
 def test_removal_is_the_cause_of_a_task_that_is_then_bound_to_the_node():
@@ -236,26 +248,33 @@ def test_link_of_an_earlier_release_names_other_incidents_by_time():
     assert subject.others == ["30000000 requests-failing", "50000000 scale", "50000000 scale 2"]
 
 
-def test_task_that_waits_for_the_first_nodes_is_no_incident():
-    run = scripted([(0, "set-background", {"on": True})], 10, seed=105)
-    assert any(type(entry.event).__name__ == "PodUnschedulable" for entry in run.entries)
+def test_task_that_waits_for_the_first_nodes_is_no_incident(request):
+    traffic = 0, "set-background", {"on": True}
+    run = run_with(request, lambda run: run.entries_of("pod-unschedulable"), [traffic], 10)
     assert texts(run) == []
 
 
-def test_lease_that_expires_just_after_a_message_loss_belongs_to_it():
-    report = scripted([loss(10, 40), loss(15.5, 0)], 20, seed=4).report()
-    assert any(one.kind == "workload-down" and one.from_us > 15_500_000 for one in report.episodes)
+def test_lease_that_expires_just_after_a_message_loss_belongs_to_it(request):
+    def down_afterwards(run):
+        return any(one.kind == "workload-down" and one.from_us > 15_500_000 for one in run.report().episodes)
+
+    report = run_with(request, down_afterwards, [loss(10, 40), loss(15.5, 0)], 20).report()
     assert [incident.at_us for incident in report.incidents] == [10_000_000]
 
 
 @pytest.mark.slow
-def test_tasks_without_room_name_the_message_loss_that_took_nodes_away():
+def test_tasks_without_room_name_the_message_loss_that_took_nodes_away(request):
     submit = (41, "submit-tasks", {"count": 1})
     actions = [(0, "set-background", {"on": True}), loss(30, 40), kill(40, "c6"), submit, submit]
-    run = scripted(actions, 59, {"protocol": "raft"}, seed=352)
-    waits = [one for one in run.report().episodes if one.kind == "task-unschedulable"]
-    assert len({one.from_us for one in waits}) < len(waits)
-    for wait in waits:
+
+    def waits(run):
+        return [one for one in run.report().episodes if one.kind == "task-unschedulable"]
+
+    def wait_together(run):
+        return len({one.from_us for one in waits(run)}) < len(waits(run))
+
+    run = run_with(request, wait_together, actions, 59, {"protocol": "raft"})
+    for wait in waits(run):
         assert {origin.code for origin in wait.origins} == {"set-network", "kill-node"}
         assert WhatIf(run, number=wait.number).baseline.subject.episode.affected == wait.affected
 

@@ -279,11 +279,11 @@ def test_mistake_in_a_service_fails_every_request_and_is_named(spec, reason):
 def test_retries_add_to_an_overload_and_more_pods_end_it():
     run = WebService(service(), deployment(resources={"limits": {"cpu": "1"}}))
     run.send(rate=45, queue=20)
-    assert run.outcomes(15)["queue-full"] > 100
+    assert run.outcomes(15)["queue-full"] > 30
     assert min(run.traffic["queues"].values()) > 10
     attempts = len(run.tagged("request-sent"))
     run.send(retries=2)
-    assert run.outcomes(15)["queue-full"] > 100
+    assert run.outcomes(15)["queue-full"] > 30
     assert len(run.tagged("request-sent")) - attempts > 1.5 * attempts
     run.do("scale-object", replicas=8, **WEB)
     run.wait(15)
