@@ -8,35 +8,17 @@ from typing import Any
 
 from app.faults.base import FaultContext
 from app.simulation.machine import UP
-from app.vocabulary.base import ClusterState, Command, Entry, Refused
+from app.vocabulary.base import Command, Entry, Refused
 from app.vocabulary.ids import SECOND
-from app.vocabulary.state import fold
-from app.world.wire import tag_of
 from app.world.world import World
-from tests.world.runs import difference, plain, world
+from tests.world.runs import Follower, difference, plain, world
 
 BUSY_US = 9 * SECOND
 
 
-class Log:
-    """Records log entries and folds them into a cluster state."""
-
-    def __init__(self) -> None:
-        self.state: ClusterState = {}
-        self.entries: list[Entry] = []
-
-    def follow(self, entries: list[Entry]) -> None:
-        for entry in entries:
-            fold(self.state, plain(entry.changes()))
-        self.entries += entries
-
-    def tags(self) -> list[str]:
-        return [tag_of(entry.event) for entry in self.entries]
-
-
 @cache
 def _busy(scenario: str, seed: int) -> bytes:
-    simulation, follower = world(scenario, seed), Log()
+    simulation, follower = world(scenario, seed), Follower()
     follower.follow(simulation.start())
     until_us = BUSY_US
     # Wait for a leader, messages in flight and an fsync in progress.
@@ -48,8 +30,8 @@ def _busy(scenario: str, seed: int) -> bytes:
         ):
             break
         until_us += SECOND // 50
-    follower.entries = []  # Keep only the folded state, because thousands of tests load this snapshot.
-    return pickle.dumps((simulation, follower))
+    # Keep only the folded state, because thousands of tests load this snapshot.
+    return pickle.dumps((simulation, follower.state))
 
 
 class Run:
@@ -57,8 +39,8 @@ class Run:
 
     def __init__(self, scenario: str = "classroom", seed: int = 42) -> None:
         self.world: World
-        self.log: Log
-        self.world, self.log = pickle.loads(_busy(scenario, seed))
+        self.log = Follower()
+        self.world, self.log.state = pickle.loads(_busy(scenario, seed))
 
     @property
     def fault_context(self) -> FaultContext:

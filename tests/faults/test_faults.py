@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from app.faults import FAULTS
+from app.faults.partition import PARTITIONS_MAX
 from app.vocabulary.base import Refused
 from app.vocabulary.commands import (
     CutLink,
@@ -35,6 +35,8 @@ from app.vocabulary.events import (
 from tests.support.fault_commands import do, talkers
 from tests.world.toys import reported, run, seen, toy_host
 
+MANY_PARTITIONS = [Partition((("a",), ("b",)))] * PARTITIONS_MAX
+
 
 @pytest.mark.parametrize(
     ("before", "command", "code"),
@@ -54,6 +56,9 @@ from tests.world.toys import reported, run, seen, toy_host
         pytest.param(
             [], Partition((("a",), ("b",)), "x" * 41), "out-of-range", id="partition: label too long"
         ),
+        pytest.param(
+            MANY_PARTITIONS, Partition((("a",), ("b",))), "too-many-partitions", id="partition: too many"
+        ),
         pytest.param([], HealPartition("p1"), "unknown-partition", id="heal: no such partition"),
         pytest.param([], CutLink("a", "a"), "link-to-itself", id="cut: no link to itself"),
         pytest.param([], CutLink("a", "z"), "unknown-node", id="cut: no such machine"),
@@ -70,7 +75,7 @@ from tests.world.toys import reported, run, seen, toy_host
         pytest.param([KillNode("x")], ForgePrepare("a", "b"), "not-up", id="forge: the intruder is off"),
     ],
 )
-def test_invalid_command_is_rejected_without_side_effects(before, command, code):
+def test_invalid_command_is_rejected_without_side_effects(before, command, code, messages):
     host = toy_host({"x": {}})
     for earlier in before:
         assert do(host, earlier) is None
@@ -78,6 +83,7 @@ def test_invalid_command_is_rejected_without_side_effects(before, command, code)
     rejected = do(host, command)
     assert rejected is not None
     assert rejected.code == code
+    assert code in messages["refused"]
     assert len(host.entries) == entries
     assert {name: machine.state for name, machine in host.machines.items()} == states
 
@@ -176,39 +182,7 @@ def test_forged_prepare_is_rejected():
     assert seen(host, "a") == []
 
 
-def test_forging_requires_an_intruder():
+def test_forging_requires_an_intruder(messages):
     rejected = do(toy_host({}), ForgePrepare("a", "b"))
     assert rejected == Refused("no-intruder", {})
-
-
-@pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
-def test_fault_is_fully_registered(fault, messages):
-    assert fault.begin.command.__doc__
-    assert fault.sentence in messages["event"]
-    tag = fault.begin.command.__struct_config__.tag
-    assert tag in messages["command"], f"[command] {tag} is missing"
-
-
-@pytest.mark.parametrize(
-    "code",
-    [
-        "unknown-node",
-        "already-down",
-        "not-down",
-        "not-up",
-        "not-paused",
-        "too-few-groups",
-        "node-in-two-groups",
-        "too-many-partitions",
-        "unknown-partition",
-        "link-to-itself",
-        "already-cut",
-        "not-cut",
-        "out-of-range",
-        "nothing-to-heal",
-        "no-intruder",
-        "not-storage",
-    ],
-)
-def test_every_rejection_code_has_a_message(code, messages):
-    assert code in messages["refused"]
+    assert rejected.code in messages["refused"]

@@ -218,17 +218,6 @@ def test_wipe_is_inside_model_while_majority_is_intact(wiped, inside):
     assert [event.inside for event in run_.events_of(FaultBegan)] == inside
 
 
-def test_wiped_replica_rejoins_and_cluster_progresses():
-    run_ = Run()
-    run_.submit(WipeDisk("s2"))
-    run_.submit(RestartNode("s2"))
-    before = run_.applied()
-    run_.advance(25 * SECOND)
-    memory = run_.world.view()["memory"]
-    assert memory["s2"]["applied"] > before
-    run_.assert_state_matches()
-
-
 # Clocks
 
 

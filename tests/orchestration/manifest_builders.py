@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from copy import deepcopy
 from typing import Any
 
 TEMPLATE: dict[str, Any] = {
@@ -10,13 +11,15 @@ TEMPLATE: dict[str, Any] = {
 }
 
 
-def workload(kind: str, **spec: Any) -> dict[str, Any]:
+def workload(kind: str, image: str = "x", **spec: Any) -> dict[str, Any]:
     """Build a Deployment, ReplicaSet, StatefulSet or DaemonSet."""
+    template = deepcopy(TEMPLATE)
+    template["spec"]["containers"][0]["image"] = image
     return {
         "apiVersion": "apps/v1",
         "kind": kind,
         "metadata": {"name": "web"},
-        "spec": {"selector": {"matchLabels": {"app": "web"}}, "template": TEMPLATE, **spec},
+        "spec": {"selector": {"matchLabels": {"app": "web"}}, "template": template, **spec},
     }
 
 

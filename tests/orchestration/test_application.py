@@ -17,7 +17,7 @@ from app.vocabulary.events import CommandTaken
 from tests.orchestration.apply import apply, cluster_of
 from tests.orchestration.harness import Cluster
 from tests.orchestration.manifest_builders import autoscaler, make_object, pod, workload
-from tests.support.full_simulation import Run
+from tests.support.checked_run import CheckedRun
 from tests.support.seeds import wide
 
 NAMESPACE = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}
@@ -87,11 +87,11 @@ def test_kinds_without_effect_are_listed_once() -> None:
 @pytest.mark.sweep
 @pytest.mark.parametrize("seed", wide(range(5), in_ci=2))
 def test_order_is_preserved_in_a_full_simulation(seed: int) -> None:
-    run = Run(seed).until(12)
+    run = CheckedRun("classroom", seed=seed).until(12)
     run.submit(SubmitManifest(json.dumps([NAMESPACE, WEB])))
-    command = max(entry.seq for entry in run.log if type(entry.event) is CommandTaken)
+    command = max(entry.seq for entry in run.entries if type(entry.event) is CommandTaken)
     run.until(16)
-    result = run.events_of(ObjectApplied)
+    result = run.events(ObjectApplied)
     assert [(it.object, it.did) for it in result] == [
         ("namespace/shop", "created"),
         ("deployment.apps/web", "created"),
@@ -100,16 +100,16 @@ def test_order_is_preserved_in_a_full_simulation(seed: int) -> None:
 
 
 def test_apply_waits_for_quorum_and_then_resumes() -> None:
-    run = Run().until(12)
+    run = CheckedRun("classroom").until(12)
     for node in ("s1", "s2", "s3"):
         run.submit(KillNode(node))
     run.submit(SubmitManifest(json.dumps([NAMESPACE, WEB])))
     run.until(60)
-    assert [(it.number, it.of, it.did) for it in run.events_of(ObjectApplied)] == [(1, 2, "waiting")]
+    assert [(it.number, it.of, it.did) for it in run.events(ObjectApplied)] == [(1, 2, "waiting")]
     for node in ("s1", "s2", "s3"):
         run.submit(RestartNode(node))
     run.until(90)
-    assert [it.did for it in run.events_of(ObjectApplied)] == ["waiting", "created", "created"]
+    assert [it.did for it in run.events(ObjectApplied)] == ["waiting", "created", "created"]
 
 
 NODE = {
@@ -124,7 +124,7 @@ NODE = {
 
 
 def test_node_manifest_creates_a_machine() -> None:
-    run = Run().until(12)
+    run = CheckedRun("classroom").until(12)
     run.submit(SubmitManifest(json.dumps([NODE])))
     run.until(25)
     (node,) = (fields for name, fields in run.world.view()["Node"].items() if name == "big-1")
@@ -144,13 +144,13 @@ def test_node_manifest_creates_a_machine() -> None:
     run.submit(SubmitManifest(json.dumps([labelled])))
     run.submit(SubmitManifest(json.dumps([{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "c1"}}])))
     run.until(35)
-    assert [f"{it.object} {it.did}" for it in run.events_of(ObjectApplied)] == [
+    assert [f"{it.object} {it.did}" for it in run.events(ObjectApplied)] == [
         "node/big-1 created",
         "node/big-1 configured",
         "node/c1 configured",
     ]
     assert run.world.view()["Node"]["big-1"]["metadata"]["labels"]["disk"] == "hdd"
-    assert run.events_of(SubmissionFailed) == []
+    assert run.events(SubmissionFailed) == []
 
 
 @pytest.mark.sweep
@@ -163,7 +163,7 @@ def test_node_manifest_creates_a_machine() -> None:
     ],
 )
 def test_node_stays_cordoned_unless_the_manifest_uncordons_it(then, cordoned) -> None:
-    run = Run().until(12)
+    run = CheckedRun("classroom").until(12)
     run.submit(SubmitManifest(json.dumps([NODE | {"spec": {}}])))
     run.until(18)
     run.submit(Cordon("big-1"))
@@ -176,7 +176,7 @@ def test_node_stays_cordoned_unless_the_manifest_uncordons_it(then, cordoned) ->
 
 
 def test_node_named_after_a_storage_machine_is_rejected() -> None:
-    run = Run().until(1)
+    run = CheckedRun("classroom").until(1)
     rejection = run.world.take(SubmitManifest(json.dumps([{**NODE, "metadata": {"name": "s1"}}])))
     assert isinstance(rejection, Refused)
     assert rejection.code == "not-compute"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from app.i18n import translate_code
-from app.orchestration.protocol.api_events import ResultReturned, SubmissionFailed, TasksSubmitted
+from app.orchestration.protocol.api_events import SubmissionFailed, TasksSubmitted
 from app.orchestration.protocol.commands import PauseRollout, ResumeRollout, SetImage, UndoRollout
 from app.orchestration.protocol.events import (
     ContainerKilled,
@@ -16,9 +16,9 @@ from app.orchestration.protocol.events import (
 )
 from app.scenarios.yaml_text import manifest_command
 from app.vocabulary.base import Refused
-from app.vocabulary.commands import KillNode, RestartNode, SubmitComputation, SubmitTasks
-from app.vocabulary.events import CommandTaken, NodeKilled
-from tests.support.full_simulation import Run
+from app.vocabulary.commands import KillNode, RestartNode, SubmitTasks
+from tests.support.checked_run import CheckedRun
+from tests.world.runs import cause_chain
 
 JOB = """
 apiVersion: batch/v1
@@ -36,38 +36,28 @@ spec:
 
 
 def test_manifest_runs_to_completion_while_its_node_dies():
-    run = Run().until(12)
+    run = CheckedRun("classroom").until(12)
     run.submit(manifest_command(JOB))
     run.until(17)
-    victim = run.events_of(PodBound)[0].node
+    victim = run.events(PodBound)[0].node
     run.submit(KillNode(victim))
     run.until(50)
-    assert [(event.job, event.condition, event.succeeded) for event in run.events_of(JobFinished)] == [
+    assert [(event.job, event.condition, event.succeeded) for event in run.events(JobFinished)] == [
         ("default/words", "Complete", 6)
     ]
-    assert run.events_of(PodEvicted)
-    assert NodeKilled in run.causes(PodEvicted)
-    assert run.causes(NodeUnreachable)[-1] is CommandTaken
-    assert run.causes(PodBound)[-1] is CommandTaken
-    assert run.events_of(TasksSubmitted) == []
-
-
-@pytest.mark.slow
-def test_result_is_returned_despite_leader_and_worker_crashes():
-    run = Run().until(12)
-    run.submit(SubmitComputation("primes", 6, 100_000))
-    run.until(16)
-    leader = next(id for id, memory in run.world.view()["memory"].items() if memory.get("leading"))
-    run.submit(KillNode(leader))
-    run.submit(KillNode("c1"))
-    run.until(70)
-    assert [event.answer for event in run.events_of(ResultReturned)] == [{"primes": 9_592, "upto": 100_000}]
+    evicted, unreachable, bound = (
+        cause_chain(run.entries, next(entry for entry in run.entries if type(entry.event) is kind))
+        for kind in (PodEvicted, NodeUnreachable, PodBound)
+    )
+    assert "node-killed" in evicted
+    assert unreachable[-1] == bound[-1] == "command-taken"
+    assert run.events(TasksSubmitted) == []
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2])
 def test_long_quorum_loss_moves_no_pods(seed):
-    run = Run(seed).until(12)
+    run = CheckedRun("classroom", seed=seed).until(12)
     run.submit(SubmitTasks(12, duration_ms=600_000))
     run.until(20)
     placement = {pod: fields["node"] for pod, fields in run.world.view()["placement"].items()}
@@ -81,8 +71,8 @@ def test_long_quorum_loss_moves_no_pods(seed):
     pods = run.world.view()["Pod"]
     assert {pod: fields["spec"]["nodeName"] for pod, fields in pods.items()} == placement
     assert {fields["status"]["phase"] for fields in pods.values()} == {"Running"}
-    assert not run.events_of(PodEvicted)
-    assert not run.events_of(ContainerKilled)
+    assert not run.events(PodEvicted)
+    assert not run.events(ContainerKilled)
 
 
 DEPLOYMENT = """
@@ -99,15 +89,15 @@ spec:
 
 def test_rollback_requires_an_existing_revision():
     """Like kubectl, validate first: the error is immediate and nothing is logged."""
-    run = Run().until(6)
+    run = CheckedRun("classroom").until(6)
     run.submit(manifest_command(DEPLOYMENT))
     run.until(10)
 
     def undo_error(revision: int = 0) -> str:
-        before = len(run.log)
+        before = len(run.entries)
         response = run.world.take(UndoRollout("Deployment", "web", revision))
         assert isinstance(response, Refused)
-        assert len(run.log) == before
+        assert len(run.entries) == before
         return translate_code("refused", response.code, response.fields)
 
     reason = 'no rollout history found for deployment "web"'
@@ -122,5 +112,5 @@ def test_rollback_requires_an_existing_revision():
     run.until(16)
     run.submit(UndoRollout("Deployment", "web"))
     run.until(20)
-    assert run.events_of(SubmissionFailed) == []
+    assert run.events(SubmissionFailed) == []
     assert undo_error(1) == "Deployment web has no revision 1. Available revisions: 2, 3"

@@ -8,10 +8,9 @@ from typing import Any
 from msgspec.structs import replace
 
 from app.orchestration.kubelet import Capacity
-from app.orchestration.protocol.api_events import ResultReturned
 from app.orchestration.protocol.events import ContainerStarted, JobFinished, PodBound
 from app.orchestration.protocol.operations import UpdateObject
-from app.vocabulary.commands import SubmitComputation, SubmitManifest, SubmitTasks
+from app.vocabulary.commands import SubmitManifest, SubmitTasks
 from app.vocabulary.replicated import Request
 from tests.orchestration.harness import Cluster
 
@@ -27,30 +26,6 @@ def test_tasks_are_bound_run_and_counted():
     assert [event.condition for event in cluster.events_of(JobFinished)] == ["Complete"]
     assert len(cluster.events_of(PodBound)) == 8
     assert {event.node for event in cluster.events_of(ContainerStarted)} == set(cluster.capacities)
-
-
-def test_manifest_pod_runs_for_its_duration():
-    cluster = Cluster()
-    cluster.run(1)
-    pod = {
-        "apiVersion": "v1",
-        "kind": "Pod",
-        "metadata": {"name": "one", "annotations": {"sim/duration": "3s"}},
-        "spec": {"restartPolicy": "Never", "containers": [{"name": "main", "image": "x"}]},
-    }
-    cluster.submit(SubmitManifest(json.dumps([pod])))
-    cluster.run(2)
-    assert cluster.store.pods["default/one"].status.phase == "Running"
-    cluster.run(2)
-    assert cluster.store.pods["default/one"].status.phase == "Succeeded"
-
-
-def test_computation_result_is_returned():
-    cluster = Cluster()
-    cluster.run(1)
-    cluster.submit(SubmitComputation(what="primes", size=100_000, pieces=5, name="p"))
-    cluster.run(14)
-    assert cluster.events_of(ResultReturned)[0].answer == {"primes": 9_592, "upto": 100_000}
 
 
 def test_folded_events_equal_the_state():

@@ -8,24 +8,22 @@ from app.vocabulary.base import Moment, Operation
 from app.vocabulary.commands import SubmitTasks
 from app.vocabulary.ids import SECOND
 from app.vocabulary.replicated import Request
+from tests.orchestration.apply import event_messages
 from tests.orchestration.harness import Cluster
 
 
-def event_messages(cluster: Cluster, reason: str) -> list[str]:
-    return [event.message for event in cluster.store.events.values() if event.reason == reason]
-
-
-def busy_node(cluster: Cluster) -> str:
-    """Return a node that is running one of the Job's pods."""
-    return next(pod.spec.node_name for pod in cluster.store.pods.values() if pod.status.phase == "Running")
-
-
-def test_unreachable_node_events_match_kubernetes():
+def busy_cluster() -> tuple[Cluster, str]:
+    """Return a cluster that runs a Job, and a node with one of its pods."""
     cluster = Cluster()
     cluster.run(1)
     cluster.submit(SubmitTasks(6, name="j", duration_ms=60_000))
     cluster.run(2)
-    name = busy_node(cluster)
+    pods = cluster.store.pods.values()
+    return cluster, next(pod.spec.node_name for pod in pods if pod.status.phase == "Running")
+
+
+def test_unreachable_node_events_match_kubernetes():
+    cluster, name = busy_cluster()
     cluster.kill(name)
     cluster.run(8)
     (ready,) = [it for it in cluster.store.nodes[name].status.conditions if it.type == "Ready"]
@@ -38,11 +36,7 @@ def test_unreachable_node_events_match_kubernetes():
 
 
 def test_pods_become_ready_when_their_node_reconnects():
-    cluster = Cluster()
-    cluster.run(1)
-    cluster.submit(SubmitTasks(6, name="j", duration_ms=60_000))
-    cluster.run(2)
-    name = busy_node(cluster)
+    cluster, name = busy_cluster()
     (pod, *_) = cluster.store.pods_on(name)
     cluster.cut.add(name)
     cluster.run(9)
@@ -54,11 +48,7 @@ def test_pods_become_ready_when_their_node_reconnects():
 
 
 def test_pods_of_a_deleted_node_are_garbage_collected():
-    cluster = Cluster()
-    cluster.run(1)
-    cluster.submit(SubmitTasks(6, name="j", duration_ms=60_000))
-    cluster.run(2)
-    name = busy_node(cluster)
+    cluster, name = busy_cluster()
     uids = {pod.metadata.uid for pod in cluster.store.pods_on(name)}
 
     def remaining() -> set[str]:
@@ -74,13 +64,9 @@ def test_pods_of_a_deleted_node_are_garbage_collected():
 
 
 def test_full_disruption_cancels_a_due_eviction():
-    cluster = Cluster()
-    cluster.run(1)
-    cluster.submit(SubmitTasks(6, name="j", duration_ms=60_000))
-    cluster.run(2)
+    cluster, name = busy_cluster()
     assert cluster.control.memory is not None
     watch = cluster.control.memory.nodes
-    name = busy_node(cluster)
     cluster.kill(name)
     cluster.run(9)
     node = cluster.store.nodes[name]

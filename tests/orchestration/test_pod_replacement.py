@@ -10,24 +10,13 @@ from app.orchestration.objects.event import INSTEAD_OF
 from app.orchestration.protocol.commands import DeletePod, EvictPod, ScaleObject, SetImage
 from tests.orchestration.apply import apply, cluster_of, names, pods
 from tests.orchestration.harness import Cluster
+from tests.orchestration.manifest_builders import workload
+from tests.support.pod_manifests import node_of
 
 
-def workload(kind: str, replicas: int = 3) -> dict[str, Any]:
-    template = {
-        "metadata": {"labels": {"app": "web"}},
-        "spec": {"containers": [{"name": "main", "image": "web:1"}]},
-    }
-    spec: dict[str, Any] = {"selector": {"matchLabels": {"app": "web"}}, "template": template}
-    if kind != "DaemonSet":
-        spec["replicas"] = replicas
-    if kind == "StatefulSet":
-        spec["serviceName"] = "web"
-    return {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": "web"}, "spec": spec}
-
-
-def running(kind: str = "Deployment", replicas: int = 3) -> Cluster:
+def running(kind: str = "Deployment") -> Cluster:
     cluster = cluster_of()
-    apply(cluster, workload(kind, replicas))
+    apply(cluster, workload(kind) if kind == "DaemonSet" else workload(kind, replicas=3))
     cluster.run(6)
     assert replaced(cluster) == {}
     return cluster
@@ -43,10 +32,6 @@ def replaced(cluster: Cluster) -> dict[str, str]:
             name = event.message.removeprefix("create Pod ").removeprefix("Created pod: ").split()[0]
             found[name] = lost_name
     return found
-
-
-def node_of(cluster: Cluster, name: str) -> str:
-    return cluster.store.pods[f"default/{name}"].spec.node_name
 
 
 def test_pods_on_a_lost_node_are_replaced() -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections import Counter
 from typing import Any
 
@@ -13,8 +12,9 @@ from app.orchestration.objects.hashing import uuid_of
 from app.orchestration.objects.pod import Pod
 from app.orchestration.protocol.events import PodBound
 from app.orchestration.protocol.operations import DeleteObject
-from app.vocabulary.commands import SubmitManifest, SubmitTasks
+from app.vocabulary.commands import SubmitTasks
 from app.vocabulary.replicated import Request
+from tests.orchestration.apply import apply
 from tests.orchestration.harness import Cluster
 
 
@@ -26,10 +26,6 @@ def manifest(name: str, cpu: str, priority: int, **spec: Any) -> dict[str, Any]:
         "metadata": {"name": name, "annotations": {"sim/duration": "6s"}},
         "spec": {"restartPolicy": "Never", "priority": priority, "containers": [container], **spec},
     }
-
-
-def submit(cluster: Cluster, *manifests: dict[str, Any]) -> None:
-    cluster.submit(SubmitManifest(json.dumps(list(manifests))))
 
 
 def pod(cluster: Cluster, name: str) -> Pod:
@@ -52,7 +48,7 @@ def cluster() -> Cluster:
 
 
 def test_high_priority_pod_preempts_and_job_replaces_the_victims(cluster: Cluster) -> None:
-    submit(cluster, manifest("vip", "2", 100))
+    apply(cluster, manifest("vip", "2", 100))
     cluster.run(2)
     vip = pod(cluster, "vip")
     node_name = vip.spec.node_name
@@ -69,7 +65,7 @@ def test_high_priority_pod_preempts_and_job_replaces_the_victims(cluster: Cluste
 
 
 def test_attempt_records_victims_and_reasons(cluster: Cluster) -> None:
-    submit(cluster, manifest("vip", "1500m", 100))
+    apply(cluster, manifest("vip", "1500m", 100))
     cluster.run(2)
     first, *_, last = cluster.store.attempts["default/vip"]
     assert first.message == "0/2 nodes are available: 2 Insufficient cpu."
@@ -89,7 +85,7 @@ def test_attempt_records_victims_and_reasons(cluster: Cluster) -> None:
 
 
 def test_only_necessary_victims_are_evicted(cluster: Cluster) -> None:
-    submit(cluster, manifest("vip", "1", 100))
+    apply(cluster, manifest("vip", "1", 100))
     cluster.run(2)
     assert pod(cluster, "vip").spec.node_name
     assert len(cluster.store.attempts["default/vip"][0].victims) == 1
@@ -99,7 +95,7 @@ def test_only_necessary_victims_are_evicted(cluster: Cluster) -> None:
 def test_node_stays_nominated_while_victims_terminate(cluster: Cluster) -> None:
     # Partition the kubelets so that the victims cannot terminate.
     cluster.cut.update(("c1", "c2"))
-    submit(cluster, manifest("vip", "2", 100))
+    apply(cluster, manifest("vip", "2", 100))
     cluster.run(1)
     node_name = pod(cluster, "vip").status.nominated_node_name
     assert node_name in ("c1", "c2")
@@ -111,7 +107,7 @@ def test_node_stays_nominated_while_victims_terminate(cluster: Cluster) -> None:
         )
         assert (condition.status, condition.reason) == ("True", "PreemptionByScheduler")
         assert condition.message == "default-scheduler: preempting to accommodate a higher priority pod"
-    submit(cluster, manifest("late", "2", 50))
+    apply(cluster, manifest("late", "2", 50))
     cluster.run(1)
     late = pod(cluster, "late")
     assert not late.spec.node_name
@@ -138,10 +134,10 @@ def test_terminating_pod_is_not_preempted_again() -> None:
     cluster.submit(SubmitTasks(count=2, name="words", duration_ms=8_000, cpu_milli=1_000))
     cluster.run(3)
     cluster.cut.add("c1")  # The kubelet is partitioned, so no victim terminates.
-    submit(cluster, manifest("vip", "2", 100))
+    apply(cluster, manifest("vip", "2", 100))
     cluster.run(1)
     messages = {event.message for event in events_for(cluster, "Preempted")}
-    submit(cluster, manifest("king", "2", 200))
+    apply(cluster, manifest("king", "2", 200))
     cluster.run(2)
     assert [pod(cluster, name).status.nominated_node_name for name in ("vip", "king")] == ["", "c1"]
     assert len(cluster.store.attempts["default/king"][0].victims) == 2
@@ -153,7 +149,7 @@ def test_terminating_pod_is_not_preempted_again() -> None:
 
 
 def test_a_pod_that_never_preempts_waits(cluster: Cluster) -> None:
-    submit(cluster, manifest("patient", "2", 100, preemptionPolicy="Never"))
+    apply(cluster, manifest("patient", "2", 100, preemptionPolicy="Never"))
     cluster.run(2)
     (attempt, *_) = cluster.store.attempts["default/patient"]
     assert attempt.message == (
@@ -166,7 +162,7 @@ def test_a_pod_that_never_preempts_waits(cluster: Cluster) -> None:
 
 
 def test_highest_priority_preemptor_wins(cluster: Cluster) -> None:
-    submit(cluster, manifest("vip1", "2", 50), manifest("vip2", "2", 50), manifest("king", "2", 100))
+    apply(cluster, manifest("vip1", "2", 50), manifest("vip2", "2", 50), manifest("king", "2", 100))
     cluster.run(4)
     assert pod(cluster, "king").spec.node_name
     bound = [name for name in ("vip1", "vip2") if pod(cluster, name).spec.node_name]
@@ -176,7 +172,7 @@ def test_highest_priority_preemptor_wins(cluster: Cluster) -> None:
 
 
 def test_folded_events_equal_the_state_during_preemption(cluster: Cluster) -> None:
-    submit(cluster, manifest("vip", "2", 100), manifest("next", "1", 50))
+    apply(cluster, manifest("vip", "2", 100), manifest("next", "1", 50))
     for _ in range(40):
         cluster.run(0.25)
         state = cluster.fold()
@@ -207,7 +203,7 @@ def replicated() -> Cluster:
     """Create two nodes, each nearly filled by one ReplicaSet pod."""
     cluster = Cluster({"c1": Capacity(2000, 8192), "c2": Capacity(2000, 8192)})
     cluster.run(1)
-    submit(cluster, replica_set("web", 1, "1500m"), replica_set("db", 1, "1500m"))
+    apply(cluster, replica_set("web", 1, "1500m"), replica_set("db", 1, "1500m"))
     cluster.run(4)
     assert sorted(one.spec.node_name for one in cluster.store.pods.values()) == ["c1", "c2"]
     return cluster
@@ -219,7 +215,7 @@ def pods_of(cluster: Cluster, app: str) -> list[Pod]:
 
 def test_replica_set_replaces_a_victim(replicated: Cluster) -> None:
     before = {one.key for one in replicated.store.pods.values()}
-    submit(replicated, manifest("vip", "1", 100))
+    apply(replicated, manifest("vip", "1", 100))
     replicated.run(4)
     (victim, *_) = replicated.store.attempts["default/vip"][0].victims
     assert victim[0] in before
@@ -236,9 +232,9 @@ def test_replica_set_replaces_a_victim(replicated: Cluster) -> None:
 def test_disruption_budget_steers_preemption_to_another_node(
     replicated: Cluster, protected: str, preempted: str
 ) -> None:
-    submit(replicated, budget("b", protected, 1))
+    apply(replicated, budget("b", protected, 1))
     replicated.run(2)
-    submit(replicated, manifest("vip", "1", 100))
+    apply(replicated, manifest("vip", "1", 100))
     replicated.run(4)
     (victim,) = replicated.store.attempts["default/vip"][0].victims
     assert victim[0].startswith(f"default/{preempted}-")
@@ -247,9 +243,9 @@ def test_disruption_budget_steers_preemption_to_another_node(
 
 
 def test_unavoidable_budget_violation_is_reported(replicated: Cluster) -> None:
-    submit(replicated, budget("b1", "web", 1), budget("b2", "db", 1))
+    apply(replicated, budget("b1", "web", 1), budget("b2", "db", 1))
     replicated.run(2)
-    submit(replicated, manifest("vip", "1", 100))
+    apply(replicated, manifest("vip", "1", 100))
     replicated.run(4)
     (victim,) = replicated.store.attempts["default/vip"][0].victims
     names = {"web": "b1", "db": "b2"}
@@ -272,7 +268,7 @@ def test_node_deletion_requeues_pod_blocked_by_topology_spread() -> None:
     manifests = [manifest(name, "2", 0, topologySpreadConstraints=[constraint]) for name in ("one", "two")]
     for one in manifests:
         one["metadata"]["labels"] = {"app": "a"}
-    submit(cluster, *manifests)
+    apply(cluster, *manifests)
     cluster.run(3)
     assert [pod(cluster, name).spec.node_name for name in ("one", "two")] == ["c1", ""]
     assert (

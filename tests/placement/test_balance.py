@@ -15,7 +15,6 @@ from app.world.runner import Timed
 from app.world.world import World
 
 SECOND = 1_000_000
-MI = 1 << 20
 
 
 @pytest.mark.parametrize(

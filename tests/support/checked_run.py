@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Set
-from typing import Any, TypeVar
+from typing import Any, Self, TypeVar
 
 from app.checking.invariants import Checker, RuleGroup
 from app.scenarios.loader import load_shipped
@@ -43,6 +43,11 @@ class CheckedRun:
 
     def advance(self, seconds: float, stop_on: Set[type[Event]] = frozenset()) -> list[Entry]:
         return self._check(self.world.advance(self.world.now_us + round(seconds * SECOND), None, stop_on))
+
+    def until(self, seconds: float) -> Self:
+        """Advance to a time since the start of the run."""
+        self._check(self.world.advance(round(seconds * SECOND)))
+        return self
 
     def submit(self, command: Command) -> list[Entry]:
         result = self.world.take(command)

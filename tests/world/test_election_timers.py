@@ -13,10 +13,22 @@ from app.vocabulary.ids import SECOND
 from app.vocabulary.state import fold
 from app.world.wire import Digest
 from app.world.world import World
-from tests.support.folded_run import Cluster
+from tests.support.checked_run import CheckedRun
 from tests.world.runs import Follower, run_with_faults
 
 PROTOCOLS = pytest.mark.parametrize("scenario", ["classroom", "raft"])
+
+
+def timer(cluster: CheckedRun, node: str) -> tuple[int, int]:
+    memory = cluster.state["memory"][node]
+    return memory["timer_from_us"], memory["timer_due_us"]
+
+
+def kill_leader(cluster: CheckedRun) -> None:
+    """Kill the leader, let its last messages arrive, and keep the followers from resetting each other's timers."""
+    cluster.do("kill-node", node=cluster.leader)
+    cluster.advance(0.5)
+    cluster.do("partition", groups=[[node] for node in cluster.followers])
 
 
 def first_prevotes(entries: list[Entry]) -> dict[str, int]:
@@ -25,54 +37,54 @@ def first_prevotes(entries: list[Entry]) -> dict[str, int]:
 
 @PROTOCOLS
 def test_followers_time_out_when_their_timers_are_due(scenario):
-    cluster = Cluster(scenario)
-    assert cluster.timer(cluster.leader) == (0, 0)
-    cluster.kill_leader()
-    due = {node: cluster.timer(node)[1] for node in cluster.followers}
-    assert first_prevotes(cluster.run(9 * SECOND)) == due
+    cluster = CheckedRun(scenario).until(15)
+    assert timer(cluster, cluster.leader) == (0, 0)
+    kill_leader(cluster)
+    due = {node: timer(cluster, node)[1] for node in cluster.followers}
+    assert first_prevotes(cluster.advance(9)) == due
 
 
 @pytest.mark.sweep
 @PROTOCOLS
 @pytest.mark.parametrize("drift_ppm", [-333_333, 477_777])
 def test_timer_is_exact_under_clock_drift(scenario, drift_ppm):
-    cluster = Cluster(scenario)
-    node = cluster.followers[0]
-    cluster.take("drift-clock", node=node, drift_ppm=-123_457)
-    cluster.run(3 * SECOND)
-    cluster.kill_leader()
-    from_us, due_us = cluster.timer(node)
-    deliveries = [e for e in cluster.log.entries if type(e.event) is MessageDelivered]
-    assert from_us in [e.at_us for e in deliveries if (e.event.src, e.event.dst) == (cluster.leader, node)]
-    (fault,) = cluster.log.state["fault"]
-    cluster.take("end-fault", fault=fault)
-    cluster.take("drift-clock", node=node, drift_ppm=drift_ppm)
-    new_from_us, new_due_us = cluster.timer(node)
+    cluster = CheckedRun(scenario).until(15)
+    leader, node = cluster.leader, cluster.followers[0]
+    cluster.do("drift-clock", node=node, drift_ppm=-123_457)
+    cluster.advance(3)
+    kill_leader(cluster)
+    from_us, due_us = timer(cluster, node)
+    deliveries = [e for e in cluster.entries if type(e.event) is MessageDelivered]
+    assert from_us in [e.at_us for e in deliveries if (e.event.src, e.event.dst) == (leader, node)]
+    (fault,) = cluster.state["fault"]
+    cluster.do("end-fault", fault=fault)
+    cluster.do("drift-clock", node=node, drift_ppm=drift_ppm)
+    new_from_us, new_due_us = timer(cluster, node)
     assert new_from_us == from_us
     assert new_due_us != due_us
-    assert first_prevotes(cluster.run(13 * SECOND))[node] == new_due_us
+    assert first_prevotes(cluster.advance(13))[node] == new_due_us
 
 
 @PROTOCOLS
 def test_paused_follower_keeps_its_deadline_and_times_out_when_it_resumes(scenario):
-    cluster = Cluster(scenario)
-    cluster.kill_leader()
+    cluster = CheckedRun(scenario).until(15)
+    kill_leader(cluster)
     brief, long = cluster.followers[:2]
-    before = {node: cluster.timer(node) for node in (brief, long)}
-    cluster.take("pause-node", node=brief)
-    cluster.take("pause-node", node=long)
-    cluster.run(SECOND // 10)
-    cluster.take("resume-node", node=brief)
-    assert first_prevotes(cluster.run(9 * SECOND))[brief] == before[brief][1]
-    assert cluster.timer(long) == before[long]
-    assert first_prevotes(cluster.take("resume-node", node=long)) == {long: cluster.world.now_us}
-    assert cluster.timer(long)[0] == cluster.world.now_us
+    before = {node: timer(cluster, node) for node in (brief, long)}
+    cluster.do("pause-node", node=brief)
+    cluster.do("pause-node", node=long)
+    cluster.advance(0.1)
+    cluster.do("resume-node", node=brief)
+    assert first_prevotes(cluster.advance(9))[brief] == before[brief][1]
+    assert timer(cluster, long) == before[long]
+    assert first_prevotes(cluster.do("resume-node", node=long)) == {long: cluster.world.now_us}
+    assert timer(cluster, long)[0] == cluster.world.now_us
 
 
 def test_spares_have_no_timer():
-    cluster = Cluster("spares")
+    cluster = CheckedRun("spares").until(15)
     spares = [machine.node for machine in cluster.world.scenario.machines if machine.spare]
-    assert {cluster.timer(node) for node in spares} == {(0, 0)}
+    assert {timer(cluster, node) for node in spares} == {(0, 0)}
 
 
 @pytest.mark.slow

@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 import pickle
-from typing import Any
 
 import pytest
-from msgspec.structs import replace
 
-from app.checking.invariants import Checker
+from app.consensus.events import ValueChosen
 from app.consensus.singledecree.commands import ProposeValue
+from app.consensus.singledecree.events import AnswersCounted, DecisionSaved
 from app.scenarios.loader import FOLDER, load_scenario, parse_scenario
 from app.simulation.randomness import stream
-from app.vocabulary.base import Command, Entry, Refused
+from app.vocabulary.base import Command, Refused
 from app.vocabulary.commands import (
     HealNetwork,
     KillNode,
@@ -22,92 +21,58 @@ from app.vocabulary.commands import (
     ResumeNode,
     SetNetwork,
 )
-from app.vocabulary.ids import MS, SECOND
+from app.world.registry import plain_command
 from app.world.scenario import Scenario, ScenarioError, scenario_from, to_plain
 from app.world.wire import tag_of
 from app.world.world import World
-from tests.world.runs import Follower, difference, plain
-
-
-class CheckedRun:
-    """A simulation whose log is checked and whose folded state is compared after every step."""
-
-    def __init__(self, seed: int, **consensus: Any) -> None:
-        scenario = load_scenario("single-decree")
-        if consensus:
-            scenario = replace(scenario, consensus=replace(scenario.consensus, **consensus))
-        self.world, self.follower, self.checker = World(scenario, seed), Follower(), Checker()
-        self.verdicts: list[Any] = []
-        self.check_entries(self.world.start())
-
-    def check_entries(self, entries: list[Entry]) -> None:
-        assert self.world.failure is None, self.world.failure
-        self.follower.follow(entries)
-        for entry in entries:
-            self.verdicts += self.checker.on_entry(entry)
-        mismatch = difference(self.follower.state, plain(self.world.view()))
-        assert not mismatch, mismatch
-
-    def submit(self, command: Command) -> bool:
-        entries = self.world.take(command)
-        if isinstance(entries, Refused):
-            return False
-        self.check_entries(entries)
-        return True
-
-    def run(self, for_us: int) -> None:
-        self.check_entries(self.world.advance(self.world.now_us + for_us))
-
-    def events(self, tag: str) -> list[Any]:
-        return [entry.event for entry in self.follower.entries if tag_of(entry.event) == tag]
-
-    def tags(self) -> list[str]:
-        return [tag_of(entry.event) for entry in self.follower.entries]
+from tests.support.checked_run import CheckedRun
 
 
 def test_five_protocol_steps_occur_in_order() -> None:
-    line = CheckedRun(1)
-    assert line.submit(ProposeValue("p1", "red"))
+    line = CheckedRun("single-decree", seed=1)
+    line.submit(ProposeValue("p1", "red"))
     for _ in range(80):
-        line.run(50 * MS)
+        line.advance(0.05)
     steps = ["vote-opened", "ballot-promised", "value-chosen", "decision-saved", "decision-known"]
-    firsts = [line.tags().index(step) for step in steps]
+    firsts = [[tag_of(entry.event) for entry in line.entries].index(step) for step in steps]
     assert firsts == sorted(firsts)
-    counted = [(event.phase, f"{event.count}/{event.of}") for event in line.events("answers-counted")]
+    counted = [(event.phase, f"{event.count}/{event.of}") for event in line.events(AnswersCounted)]
     assert counted[:3] == [("prepare", "1/5"), ("prepare", "2/5"), ("prepare", "3/5")]
     assert ("accept", "3/5") in counted
-    assert line.follower.state["memory"]["p1"]["phase"] == "done"
-    assert {node: line.follower.state["memory"][node]["decided"] for node in ("l1", "l2")} == {
+    assert line.state["memory"]["p1"]["phase"] == "done"
+    assert {node: line.state["memory"][node]["decided"] for node in ("l1", "l2")} == {
         "l1": [["propose", "red"]],
         "l2": [["propose", "red"]],
     }
-    assert line.verdicts == []
 
 
 def test_two_proposers_choose_one_value() -> None:
     """PMS 2.2: the second proposer adopts the value that the first had chosen."""
     for seed in range(12):
-        line = CheckedRun(seed)
+        line = CheckedRun("single-decree", seed=seed)
         line.submit(ProposeValue("p1", "red"))
-        line.run(stream(seed, "later").uniform_int(1, 1_500) * MS)
+        line.advance(stream(seed, "later").uniform_int(1, 1_500) / 1_000)
         line.submit(ProposeValue("p2", "blue"))
-        line.run(60 * SECOND)
-        marks = {event.mark for event in line.events("value-chosen")}
+        line.advance(60)
+        marks = {event.mark for event in line.events(ValueChosen)}
         assert len(marks) == 1, seed
-        assert {event.node for event in line.events("decision-saved")} == {"l1", "l2"}
-        assert line.verdicts == []
+        assert {event.node for event in line.events(DecisionSaved)} == {"l1", "l2"}
 
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(12), ids=lambda seed: f"seed-{seed}")
 def test_safety_under_random_faults(seed: int) -> None:
-    line, rng = CheckedRun(seed), stream(seed, "trouble")
+    line, rng = CheckedRun("single-decree", seed=seed), stream(seed, "trouble")
     nodes = load_scenario("single-decree").of_role("storage")
+
+    def attempt(command: Command) -> None:
+        line.attempt(plain_command(command))
+
     for _ in range(40):
         node = rng.pick(nodes)
         group = tuple(rng.shuffle(nodes)[: rng.uniform_int(1, 4)])
         rest = tuple(other for other in nodes if other not in group)
-        line.submit(
+        attempt(
             rng.pick(
                 (
                     ProposeValue("p1", f"red{seed}"),
@@ -123,18 +88,17 @@ def test_safety_under_random_faults(seed: int) -> None:
                 )
             )
         )
-        line.run(rng.uniform_int(1, 900) * MS)
+        line.advance(rng.uniform_int(1, 900) / 1_000)
         if rng.uniform_int(0, 5) == 0:
             line.world = pickle.loads(pickle.dumps(line.world))
-    line.submit(HealNetwork())
+    attempt(HealNetwork())
     for node in nodes:
-        line.submit(ResumeNode(node))
-        line.submit(RestartNode(node))
-    line.submit(ProposeValue("p1", "green"))
-    line.submit(ProposeValue("p2", "grey"))
-    line.run(120 * SECOND)
-    assert line.verdicts == []
-    decided = {tuple(map(tuple, line.follower.state["memory"][node]["decided"])) for node in ("l1", "l2")}
+        attempt(ResumeNode(node))
+        attempt(RestartNode(node))
+    attempt(ProposeValue("p1", "green"))
+    attempt(ProposeValue("p2", "grey"))
+    line.advance(120)
+    decided = {tuple(map(tuple, line.state["memory"][node]["decided"])) for node in ("l1", "l2")}
     assert len(decided) == 1
     assert decided != {()}
 

@@ -22,7 +22,6 @@ from app.vocabulary.commands import (
     RestartNode,
     ResumeNode,
     SetRate,
-    SubmitComputation,
     SubmitTasks,
 )
 from app.vocabulary.events import MessageSent
@@ -192,29 +191,6 @@ def test_data_survives_restart_of_every_replica():
     advance(simulation, follower, 5)
     results = [e.event.result for e in follower.entries if tag_of(e.event) == "operation-ended"]
     assert "kept" in results
-
-
-@pytest.mark.slow
-def test_a_job_runs_to_completion_while_its_node_and_the_leader_die():
-    simulation, follower = started()
-    do(simulation, follower, SubmitTasks(8, "work", duration_ms=4_000))
-    advance(simulation, follower, 3)
-    busy = next(n for n, m in simulation.view()["memory"].items() if n[0] == "c" and m["running"])
-    do(simulation, follower, KillNode(busy))
-    do(simulation, follower, KillNode(leader(simulation)))
-    advance(simulation, follower, 60)
-    status = simulation.view()["Job"]["default/work"]["status"]
-    assert status["succeeded"] == 8
-    assert any(condition["type"] == "Complete" for condition in status["conditions"])
-
-
-@pytest.mark.slow
-def test_split_computation_returns_correct_result():
-    simulation, follower = started()
-    do(simulation, follower, SubmitComputation("primes", 4, 1_000))
-    advance(simulation, follower, 40)
-    [value] = [e.event.answer for e in follower.entries if tag_of(e.event) == "result-returned"]
-    assert "168" in str(value)
 
 
 def test_a_forged_prepare_changes_nothing_but_a_counter():

@@ -17,6 +17,7 @@ from app.orchestration.protocol.operations import PatchObject
 from app.orchestration.settings import CLASSROOM, NodePool
 from app.vocabulary.ids import SECOND
 from app.vocabulary.replicated import Request
+from tests.orchestration.apply import event_messages
 from tests.orchestration.harness import Cluster
 from tests.support.cluster_autoscaler import create, deploy
 
@@ -33,10 +34,6 @@ def make_cluster(*pools: NodePool, **changed: Any) -> Cluster:
 def scale(cluster: Cluster, replicas: int) -> None:
     op = PatchObject("Deployment", "default/web", cluster.now_us, fields={"replicas": replicas})
     cluster.decide(Request("", 0, op))
-
-
-def event_messages(cluster: Cluster, reason: str) -> list[str]:
-    return [event.message for event in cluster.store.events.values() if event.reason == reason]
 
 
 def running(cluster: Cluster) -> int:
