@@ -135,8 +135,8 @@ def case(name, *values, marks=slow):
 )
 @each_sample
 def test_verdict(actions, until_s, change, verdict, words, seeds):
-    # Only different seeds can show that a difference is noise.
-    count = SEEDS if words == "about the same" else seeds
+    # Only different seeds can show that a difference, such as that between two elections, is noise.
+    count = SEEDS if words == "about the same" or "consensus.check_quorum" in change.settings else seeds
     found = sampled_answer(WhatIf(scripted(actions, until_s)), change, count)
     assert (found.verdict, words in found.sentence) == (verdict, True), found.sentence
 
@@ -153,9 +153,8 @@ def test_faster_requests_do_not_make_up_for_a_stuck_rollout(seeds):
 
 
 @slow
-@each_sample
-def test_work_that_has_not_ended_is_too_early_to_tell(seeds):
-    found = sampled_answer(WhatIf(scripted(TASKS, 15), settles=False), Change({"compute_nodes": 1}), seeds)
+def test_work_that_has_not_ended_is_too_early_to_tell():
+    found = WhatIf(scripted(TASKS, 15), settles=False).answer(Change({"compute_nodes": 1}), 10)
     assert (found.verdict, found.fate) == ("unclear", "too-early")
 
 

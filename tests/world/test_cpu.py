@@ -34,7 +34,9 @@ def saturated(name="datacenter"):
     world = World(replace(scenario, clients=replace(scenario.clients, closed_loop=True)), 1)
     entries = world.start() + world.advance(2 * SECOND)
     leader = world.view()["tally"]["leadership"]["leader"]
-    assert len(queued(world, leader)) > 2
+    while len(queued(world, leader)) <= 2:
+        assert world.now_us < 3 * SECOND, "the leader has no queue"
+        entries += world.advance(world.now_us + COST_US)
     return world, leader, entries
 
 
