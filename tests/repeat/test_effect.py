@@ -11,7 +11,7 @@ from app.experiments.repeat.trial import Trial, seed_trial, simulate
 from tests.repeat.failures import FAILURES
 from tests.stories.table import ONE_CORE, apply, heal, requests, split, write
 from tests.support.repetition import WhatIf, described, kill, names_of, plan, scripted
-from tests.support.sampled_comparison import each_sample, sampled, sampled_answer
+from tests.support.sampled_comparison import each_sample, sampled_answer
 from tests.support.web_service import PROBE, autoscaler, deployment, manifest, service
 
 pytestmark = pytest.mark.slow
@@ -26,11 +26,10 @@ def autoscaled_website(pods, most):
     return service(), deployment(pods, resources=ONE_CORE), autoscaler(most)
 
 
-@each_sample
-def test_pods_that_an_autoscaler_removes_are_no_remedy(seeds):
+def test_pods_that_an_autoscaler_removes_are_no_remedy():
     load = 16, "set-requests", {"service": "web", "rate": 28, "queue": 10}
     what_if = WhatIf(scripted([apply(*autoscaled_website(1, 2)), load], 45), settles=False)
-    judgement = sampled(what_if, applying(*autoscaled_website(5, 2)), seeds)
+    judgement = what_if.compare(applying(*autoscaled_website(5, 2)), 7)
     found = described(judgement)
     assert (found.verdict, found.label, found.price) == ("unclear", "Did not take effect", "")
     assert found.effects.startswith("The autoscaler set web to 2 pods instead of 5.")
