@@ -29,7 +29,7 @@ def autoscaled_website(pods, most):
 def test_pods_that_an_autoscaler_removes_are_no_remedy():
     load = 16, "set-requests", {"service": "web", "rate": 28, "queue": 10}
     what_if = WhatIf(scripted([apply(*autoscaled_website(1, 2)), load], 45), settles=False)
-    judgement = what_if.compare(applying(*autoscaled_website(5, 2)), 7)
+    judgement = what_if.compare(applying(*autoscaled_website(5, 2)), 10)
     found = described(judgement)
     assert (found.verdict, found.label, found.price) == ("unclear", "Did not take effect", "")
     assert found.effects.startswith("The autoscaler set web to 2 pods instead of 5.")

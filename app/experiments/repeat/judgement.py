@@ -119,12 +119,12 @@ class Judgement:
         return 0, None
 
     def _is_void(self) -> bool:
-        """Return whether added pods did not last, and did not solve the problem while they ran."""
+        """Return whether added pods did not last, and in most seeds did not solve the problem while they ran."""
         has_void_change = any(deviation.is_void for deviation in self.deviations)
         if not has_void_change or self.plans[0].scenario_text != self.plans[1].scenario_text:
             return False
-        is_unsolved = all(side.get("is_ongoing") for pair in self.figures for side in pair)
-        return is_unsolved or self.main.trend not in ("better", "worse")
+        unsolved = sum(all(side.get("is_ongoing") for side in pair) for pair in self.figures)
+        return 2 * unsolved > len(self.figures) or self.main.trend not in ("better", "worse")
 
     @property
     def is_conclusive(self) -> bool:
