@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from functools import cache, partial
 from pathlib import Path
 
 from flask import request
 from flask_openapi3.blueprint import APIBlueprint
 from flask_openapi3.models.info import Info
 from flask_openapi3.openapi import OpenAPI
+from werkzeug.routing import Rule
 
 from app.i18n.titles import set_title_source
 from app.server.common.offload import call_in_thread
@@ -19,8 +21,18 @@ from app.web.language import select_locale
 from app.web.titles import titles
 
 
+class _LazyRule(Rule):
+    """Compiles its URL builders on first use. Compiling them for every route took most of `create_app`."""
+
+    def _compile_builder(self, append_unknown: bool = True) -> Callable[..., tuple[str, str]]:
+        builder = cache(partial(super()._compile_builder, append_unknown))
+        return lambda rule, /, **values: builder()(rule, **values)
+
+
 class _LazilyDocumented(OpenAPI):
     """Describes its operations when the OpenAPI document is first requested, which spares every start that work."""
+
+    url_rule_class = _LazyRule
 
     def generate_spec_json(self) -> None:
         for api in call_in_thread(lambda: registry.blueprints(self.extensions["synod"], describe=True)):
