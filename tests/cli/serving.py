@@ -9,13 +9,16 @@ from contextlib import contextmanager
 from flask import Flask
 from werkzeug.serving import make_server
 
+from tests.support.migrations import migrated
+
 
 @contextmanager
 def serving(app: Flask) -> Iterator[str]:
     """Start the application and yield its URL."""
+    migrated(app.extensions["synod"].settings.database)
     app.extensions["synod"].start()
     server = make_server("127.0.0.1", 0, app, threaded=True)
-    thread = threading.Thread(target=server.serve_forever)
+    thread = threading.Thread(target=server.serve_forever, args=(0.05,))
     thread.start()
     try:
         yield f"http://127.0.0.1:{server.server_port}"

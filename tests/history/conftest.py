@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import pickle
+from collections.abc import Callable, Iterator
+from copy import copy
+from functools import cache, cached_property
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
+from sqlalchemy import update
 
 from app.environment.config import Settings
 from app.history.archive import Archive
 from app.history.database import Database
+from app.history.models import Base, Run
 from app.history.reader import Reader
 from app.history.recorder import RunRecorder
 from app.scenarios import load_scenario
@@ -18,14 +24,31 @@ from app.vocabulary.base import Entry
 from app.vocabulary.commands import KillNode
 from app.world.wire import Digest, encode_entry
 from app.world.world import World
-from tests.support.migrations import migrate
+from tests.postgres.rig import Server, temporary_database
+from tests.support.migrations import migrate, migrated
+
+
+@cache
+def postgres_template(server: Server) -> str:
+    """Return the name of a migrated database."""
+    server.execute("CREATE DATABASE migrated")
+    database = Database(Settings(database_url=server.url("migrated")).database)
+    database.upgrade()
+    database.dispose()
+    return "migrated"
 
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgres)])
-def url(request: pytest.FixtureRequest, tmp_path: Path) -> str:
+def url(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
+    """Provide the URL of a migrated database, or of an empty one if the test gives `database` a revision."""
+    is_empty = "database" in request.node.callspec.params
     if request.param == "sqlite":
-        return f"sqlite:///{tmp_path / 'history.sqlite'}"
-    return Settings(database_url=request.getfixturevalue("postgres_url")).database
+        url = f"sqlite:///{tmp_path / 'history.sqlite'}"
+        yield url if is_empty else migrated(url)
+    else:
+        server = request.getfixturevalue("postgres_server")
+        with temporary_database(server, "template1" if is_empty else postgres_template(server)) as url:
+            yield Settings(database_url=url).database
 
 
 @pytest.fixture
@@ -60,7 +83,6 @@ class Recording:
         scenario = load_scenario(preset)
         self.run, self.seed, self.text = run, seed, text_of(scenario)
         self.world = World(scenario, seed)
-        self.digest = Digest()
         self.wire_entries: list[bytes] = []
         self.archive = archive
         if not known:
@@ -68,6 +90,13 @@ class Recording:
         self.recorder: RunRecorder = archive.open_journal(run)
         self.commands = len(archive.commands(run))
         self.add(self.world.start())
+
+    @cached_property
+    def digest(self) -> Digest:
+        digest = Digest()
+        for wire in self.wire_entries:
+            digest.add(wire)
+        return digest
 
     def add(self, entries: list[Entry]) -> None:
         for entry in entries:
@@ -95,11 +124,54 @@ class Recording:
         self.add(entries)
 
 
+def recorded_once(record: Callable[..., Recording]) -> Callable[..., Recording]:
+    """Let `record(archive, *arguments)` simulate only once. Each call stores a copy as `run`, which can continue.
+
+    The result must not depend on anything that some of its callers patch.
+    """
+
+    @cache
+    def original(*arguments: object) -> tuple[Recording, dict]:
+        with TemporaryDirectory() as folder:
+            database = Database(migrated(f"sqlite:///{folder}/original.sqlite"))
+            recording = record(Archive(database, 1 << 40), *arguments)
+            tables = [table for table in Base.metadata.sorted_tables if "run" in table.c]
+            with database.reading() as connection:
+                rows = {table: connection.execute(table.select()).mappings().all() for table in tables}
+            database.dispose()
+        return recording, rows
+
+    def store_copy(archive: Archive, *arguments: object, run: str = "r1") -> Recording:
+        source, rows = original(*arguments)
+        [row] = rows[Run.__table__]
+        archive.create(run, row["scenario"], source.text, source.seed, "core")
+        with archive.database.writing() as connection:
+            head = {name: row[name] for name in ("head_seq", "head_us", "digest", "bytes", "violations")}
+            connection.execute(update(Run).where(Run.run == run).values(head))
+            for table in (table for table in rows if rows[table] and table is not Run.__table__):
+                connection.execute(table.insert(), [{**one, "run": run} for one in rows[table]])
+        recording = copy(source)
+        del recording.digest
+        recording.world, recording.wire_entries = (
+            pickle.loads(pickle.dumps(source.world)),
+            [*source.wire_entries],
+        )
+        recording.archive, recording.run, recording.recorder = archive, run, archive.open_journal(run)
+        return recording
+
+    return store_copy
+
+
+@recorded_once
+def record_kill(archive: Archive, kill_s: int, length_s: int, kind: type[Recording] = Recording) -> Recording:
+    """Record a run in which s2 is killed."""
+    recording = kind(archive)
+    recording.advance(kill_s * 1_000_000)
+    recording.kill("s2")
+    recording.advance(length_s * 1_000_000)
+    return recording
+
+
 @pytest.fixture
 def recording(archive: Archive) -> Recording:
-    """Record 30 s in which one node is killed."""
-    recording = Recording(archive)
-    recording.advance(15_000_000)
-    recording.kill("s2")
-    recording.advance(30_000_000)
-    return recording
+    return record_kill(archive, 15, 30)

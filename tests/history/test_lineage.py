@@ -13,7 +13,7 @@ from app.history.database import Database
 from app.history.models import Base, Chunk, Run
 from app.history.reader import EntryFilter, Reader
 from app.vocabulary.state import fold
-from tests.history.conftest import Recording
+from tests.history.conftest import Recording, record_kill
 from tests.support.lineage import RecordingWithVerdicts, record_branch
 
 CHUNK_MAX = 1_400
@@ -23,11 +23,7 @@ CHUNK_MAX = 1_400
 @pytest.fixture
 def past(archive: Archive) -> Recording:
     """Record 30 s in which one node is killed."""
-    past = RecordingWithVerdicts(archive)
-    past.advance(15_000_000)
-    past.kill("s2")
-    past.advance(30_000_000)
-    return past
+    return record_kill(archive, 15, 30, RecordingWithVerdicts)
 
 
 def query_all(reader: Reader, run: str) -> dict[str, Any]:

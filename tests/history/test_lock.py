@@ -14,14 +14,12 @@ from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
-from alembic import command
-from alembic.config import Config
 from sqlalchemy import event
 
 from app.history import lock
 from app.history.database import Database, DatabaseError, DatabaseUnavailableError
 from app.history.lock import DatabaseInUseError, lock_database, upgrade_unless_served
-from app.history.upgrade import MIGRATIONS
+from tests.support.migrations import migrate
 from tests.support.required import needs_unix
 from tests.support.server import ROOT
 
@@ -97,10 +95,7 @@ def test_server_that_lost_the_lock_does_not_write(file: Path) -> None:
 
 @pytest.mark.slow
 def test_command_line_does_not_migrate_the_database_of_a_running_server(file: Path) -> None:
-    database, config = Database(f"sqlite:///{file}"), Config()
-    config.set_main_option("script_location", str(MIGRATIONS))
-    with database.writing() as config.attributes["connection"]:
-        command.upgrade(config, "0020")
+    migrate(database := Database(f"sqlite:///{file}"), "0020")
     with held_by_another_process(file), pytest.raises(DatabaseInUseError):
         upgrade_unless_served(database)
     assert not database.is_current()

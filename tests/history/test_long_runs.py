@@ -19,7 +19,7 @@ from app.history.report_states import LASTING_STEPS, STATE_BYTES, is_kept, state
 from app.history.summaries import Summaries
 from app.vocabulary.ids import SECOND
 from app.world.report.model import VERSION
-from tests.history.conftest import Recording
+from tests.history.conftest import Recording, recorded_once
 from tests.support.lineage import RecordingWithVerdicts, total_bytes
 from tests.support.scripted_recordings import SCRIPT, branch, execute, play
 from tests.support.seeds import wide
@@ -35,6 +35,11 @@ def dense_states(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("app.history.report_states.STEP_ENTRIES", SPACING)
     monkeypatch.setattr("app.history.report_states.STATE_BYTES", 1 << 30)
     monkeypatch.setattr("app.history.reader.SCANNED_ENTRIES_MAX", SPACING)
+
+
+@recorded_once
+def scripted(archive: Archive, until_s: int, kind: type[Recording] = Recording, seed: int = 4) -> Recording:
+    return play(kind(archive, seed=seed), until_s, SCRIPT)
 
 
 def everything(archive: Archive, run: str) -> tuple[dict[str, Any], int]:
@@ -87,7 +92,7 @@ def test_outage_and_episode_that_only_the_source_has_ended_stay_ongoing(archive:
 
 @pytest.mark.slow
 def test_report_is_inherited_from_another_branch_once_the_source_is_deleted(archive: Archive) -> None:
-    source = play(RecordingWithVerdicts(archive), 22, SCRIPT)
+    source = scripted(archive, 22, RecordingWithVerdicts)
     for run in ("b1", "b2"):
         branch(source, run, 19)
     archive.delete("r1")
@@ -109,7 +114,7 @@ def test_report_is_inherited_from_another_branch_once_the_source_is_deleted(arch
 )
 @sqlite_only
 def test_unsuitable_report_is_not_inherited(archive: Archive, statement: Any) -> None:
-    report(archive, (source := play(Recording(archive), 8, SCRIPT)).run)
+    report(archive, (source := scripted(archive, 8)).run)
     branch(source, "b1", 8)
     with archive.database.reading() as connection:
         assert state_to_inherit(connection, "b1")
@@ -120,7 +125,7 @@ def test_unsuitable_report_is_not_inherited(archive: Archive, statement: Any) ->
 @pytest.mark.slow
 @sqlite_only
 def test_branch_of_a_trimmed_run_inherits_the_report_of_the_removed_entries(archive: Archive) -> None:
-    source = play(Recording(archive), 32, SCRIPT)
+    source = scripted(archive, 32)
     branch(source, "b1", 32)
     report(archive, "r1")
     whole = report(archive, "b1")
@@ -194,10 +199,11 @@ def test_range_starts_shortly_before_and_equals_that_read_from_the_start(archive
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", wide(range(5), in_ci=1))
 @pytest.mark.parametrize("kind", ["whole", "trimmed", "talk"])
+@sqlite_only
 def test_reports_from_a_state_equal_those_of_the_whole_log(
     archive: Archive, reader: Reader, kind: str, seed: int
 ) -> None:
-    random, source = Random(seed), play(RecordingWithVerdicts(archive, seed=seed), 40, SCRIPT)
+    random, source = Random(seed), scripted(archive, 40, RecordingWithVerdicts, seed)
     keyframe, fork_s = reader.keyframe("r1", at_us=28 * SECOND), random.randrange(36, 40)
     from_us = random.randrange(34 * SECOND, 39 * SECOND)
     if kind == "talk":
@@ -225,7 +231,7 @@ def test_reports_from_a_state_equal_those_of_the_whole_log(
 @pytest.mark.slow
 @sqlite_only
 def test_late_range_of_a_trimmed_run_still_knows_earlier_causes(archive: Archive, reader: Reader) -> None:
-    report(archive, play(Recording(archive), 40, SCRIPT).run)
+    report(archive, scripted(archive, 40).run)
     whole = range_report(archive, "r1", 38 * SECOND, None)
     execute(archive, update(Run).values(first_seq=reader.keyframe("r1", at_us=30 * SECOND).seq))
     archive.cleanup.resume()
@@ -239,7 +245,7 @@ def test_late_range_of_a_trimmed_run_still_knows_earlier_causes(archive: Archive
 def test_range_after_entries_that_were_never_read_is_partial(
     archive: Archive, reader: Reader, is_summarised: bool
 ) -> None:
-    play(Recording(archive), 40, SCRIPT)
+    scripted(archive, 40)
     execute(archive, update(Run).values(first_seq=reader.keyframe("r1", at_us=30 * SECOND).seq))
     archive.cleanup.resume()
     if is_summarised:
@@ -253,7 +259,7 @@ def test_violation_keeps_its_time_while_trimmed_entries_await_cleanup(
     archive: Archive, reader: Reader
 ) -> None:
     for run in ("whole", "trimmed"):
-        play(RecordingWithVerdicts(archive, run), 22, SCRIPT)
+        scripted(archive, 22, RecordingWithVerdicts, run=run)
     first_seq = reader.keyframe("trimmed", at_us=20 * SECOND).seq
     execute(archive, update(Run).where(Run.run == "trimmed").values(first_seq=first_seq))
     assert first_seq > 0
@@ -266,7 +272,7 @@ def test_report_states_follow_versions_branches_retention_and_deletion(archive: 
         assert total_bytes(archive.database)
         return sql(archive, "SELECT run, seq, version FROM report_state ORDER BY seq")
 
-    report(archive, (source := play(Recording(archive), 34, SCRIPT)).run)
+    report(archive, (source := scripted(archive, 34)).run)
     before, whole = stored(), range_report(archive, "r1", 12 * SECOND, 14 * SECOND)
     for table in (Summary, ReportState):
         execute(archive, update(table).values(version=VERSION + 1))

@@ -9,7 +9,7 @@ from app.history.archive import Archive
 from app.history.notes import Notes
 from app.history.run_search import search_runs
 from app.runs.info import Origin
-from tests.history.conftest import Recording
+from tests.history.conftest import record_kill
 from tests.support.summaries import budget
 
 
@@ -69,9 +69,7 @@ def test_detour_or_side_with_a_note_does_not_expire_and_counts_towards_the_quota
 @pytest.mark.slow
 def test_retention_trims_a_run_with_notes_but_keeps_it_and_them(archive):
     for run in ("noted", "plain"):
-        recording = Recording(archive, run)
-        recording.advance(60_000_000)
-        recording.recorder.end("stored")
+        record_kill(archive, 5, 60, run=run).recorder.end("stored")
     Notes(archive.database).put("noted", Note(1, "early"), "")
     Archive(archive.database, 100, core_version="core").enforce_retention()
     assert [(run.run, run.first_seq > 0) for run in archive.runs()] == [("noted", True)]

@@ -41,19 +41,11 @@ def test_migrations_match_the_models(database: Database) -> None:
 
 
 @pytest.mark.slow
-def test_upgrade_is_idempotent(database: Database) -> None:
-    database.upgrade()
-
-
-@pytest.mark.slow
-def test_entries_are_stored_byte_for_byte(recording: Recording, reader: Reader) -> None:
-    assert list(reader.wire_entries("r1")) == recording.wire_entries
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("from_seq", [0, 1, 999, 1_000, 1_001, 2_500])
-def test_read_from_any_seq(recording: Recording, reader: Reader, from_seq: int) -> None:
-    assert list(reader.wire_entries("r1", from_seq)) == recording.wire_entries[from_seq:]
+def test_entries_are_read_byte_for_byte_from_any_seq(archive: Archive, reader: Reader) -> None:
+    recording = Recording(archive)
+    recording.advance(30_000_000)
+    for from_seq in (0, 1, 999, 1_000, 1_001, 2_500):
+        assert list(reader.wire_entries("r1", from_seq)) == recording.wire_entries[from_seq:]
 
 
 @pytest.mark.slow

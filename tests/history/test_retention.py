@@ -28,7 +28,7 @@ from app.history.talks import Talks
 from app.runs.info import Origin
 from app.server.files.exporting import export_chunks
 from app.vocabulary.state import fold
-from tests.history.conftest import Recording
+from tests.history.conftest import Recording, record_kill
 from tests.support.lineage import record_branch, total_bytes
 
 SECOND = 1_000_000
@@ -38,10 +38,7 @@ def record(
     archive: Archive, run: str, name: str = "", state: str = "stored", kill_s: int = 5, length_s: int = 60
 ) -> Recording:
     """Record a minute by default, which has several keyframes, with one command."""
-    recording = Recording(archive, run)
-    recording.advance(kill_s * SECOND)
-    recording.kill("s2")
-    recording.advance(length_s * SECOND)
+    recording = record_kill(archive, kill_s, length_s, run=run)
     recording.recorder.end(state)
     archive.rename(run, name)
     return recording

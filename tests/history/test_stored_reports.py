@@ -17,8 +17,9 @@ from app.vocabulary.ids import SECOND
 from app.world.registry import EVENTS, decode_command
 from app.world.report.model import VERSION
 from app.world.wire import entry_as_dict
-from tests.history.conftest import Recording
+from tests.history.conftest import Recording, recorded_once
 from tests.support.lineage import record_branch, total_bytes
+from tests.support.scripted_recordings import execute
 from tests.support.summaries import budget, report, sql
 
 TOTALS = ("leaders", "outages", "downtime_us", "services")
@@ -34,17 +35,13 @@ def totals(summary):
     return {name: summary[name] for name in TOTALS} | figures
 
 
-def failover(archive, run="r1"):
-    recording = Recording(archive, run)
+@recorded_once
+def failover(archive):
+    recording = Recording(archive)
     recording.advance(10 * SECOND)
     recording.kill(recording.world.reporter.context.leader)
     recording.advance(45 * SECOND)
     return recording
-
-
-def execute(archive, statement):
-    with archive.database.writing() as connection:
-        connection.execute(statement)
 
 
 def outdate(archive):

@@ -10,14 +10,12 @@ from unittest.mock import patch
 
 import psycopg
 import pytest
-from alembic import command
-from alembic.config import Config
 from sqlalchemy import inspect
 
 from app.environment.config import Settings
 from app.history.database import Database, DatabaseError, limited_retries
 from app.history.models import Base
-from app.history.upgrade import MIGRATIONS
+from tests.support.migrations import migrate
 
 
 def made_by_another_program(database: sqlite3.Connection) -> None:
@@ -102,21 +100,12 @@ def test_interrupted_creation_is_rolled_back(tmp_path: Path, monkeypatch: pytest
     assert inspect(Database(url).durable).get_table_names() == []
 
 
-def earlier_database(url: str) -> Database:
-    database, config = Database(url), Config()
-    config.set_main_option("script_location", str(MIGRATIONS))
-    with database.durable.begin() as connection:
-        config.attributes["connection"] = connection
-        command.upgrade(config, "0018")
-    return database
-
-
 @pytest.mark.postgres
 def test_blocked_upgrade_names_the_session_and_continues_once_it_ends(
     postgres_url: str, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     monkeypatch.setattr("app.history.upgrade.POSTGRES_LOCK_TIMEOUT_S", 0.05)
-    database = earlier_database(Settings(database_url=postgres_url).database)
+    migrate(database := Database(Settings(database_url=postgres_url).database), "0018")
     with (
         psycopg.connect(postgres_url, application_name="notebook") as notebook,
         psycopg.connect(postgres_url) as other,

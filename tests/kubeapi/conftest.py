@@ -5,10 +5,9 @@ import uuid
 
 import pytest
 
-from app import create_app
 from app.orchestration.patching import APPLY, MERGE
 from tests.patience import eventually
-from tests.web.conftest import browser, settings
+from tests.web.conftest import TOKENS, browser, running, start_app
 
 CORE = "/api/v1/namespaces/default"
 APPS = "/apis/apps/v1/namespaces/default"
@@ -66,9 +65,7 @@ class Api:
 
 
 def start(folder, **changes):
-    app = create_app(settings(folder, token_drive="drive-token", token_watch="watch-token", **changes))
-    app.extensions["synod"].start()
-    return app
+    return start_app(folder, **TOKENS, **changes)
 
 
 def new_cluster(app, scenario="datacenter"):
@@ -82,9 +79,8 @@ def new_cluster(app, scenario="datacenter"):
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory):
-    app = start(tmp_path_factory.mktemp("kubeapi"))
-    yield app
-    app.extensions["synod"].stop()
+    with running(tmp_path_factory.mktemp("kubeapi"), **TOKENS) as app:
+        yield app
 
 
 @pytest.fixture(scope="module")

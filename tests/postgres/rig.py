@@ -10,6 +10,7 @@ import shutil
 import subprocess
 import tempfile
 from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from uuid import uuid4
@@ -34,6 +35,10 @@ class Server:
 
     def url(self, database: str = "postgres") -> str:
         return f"postgresql://postgres@127.0.0.1:{self.port}/{database}"
+
+    def execute(self, statement: str) -> None:
+        with psycopg.connect(self.url(), autocommit=True) as admin:
+            admin.execute(statement.encode())
 
 
 def binaries() -> Path | None:
@@ -100,12 +105,17 @@ def postgres_server() -> Iterator[Server]:
     stop(bin_dir, server)
 
 
+@contextmanager
+def temporary_database(server: Server, template: str = "template1") -> Iterator[str]:
+    """Create a copy of a database, and yield its URL."""
+    name = f"test_{uuid4().hex}"
+    server.execute(f"CREATE DATABASE {name} TEMPLATE {template}")
+    yield server.url(name)
+    server.execute(f"DROP DATABASE {name} WITH (FORCE)")
+
+
 @pytest.fixture
 def postgres_url(postgres_server: Server) -> Iterator[str]:
     """Create an empty database for this test and return its URL, for `SYNOD_DATABASE_URL`."""
-    name = f"test_{uuid4().hex}"
-    with psycopg.connect(postgres_server.url(), autocommit=True) as admin:
-        admin.execute(f'CREATE DATABASE "{name}"')  # type: ignore[arg-type]  # the name is generated above
-    yield postgres_server.url(name)
-    with psycopg.connect(postgres_server.url(), autocommit=True) as admin:
-        admin.execute(f'DROP DATABASE "{name}" WITH (FORCE)')  # type: ignore[arg-type]
+    with temporary_database(postgres_server) as url:
+        yield url

@@ -18,6 +18,7 @@ from app.runs.ports import Frame, Keyframe
 from app.runs.registry import RunRegistry
 from app.runs.slices import Slices
 from app.server.common.scenario_text import scenario_text
+from tests.support.migrations import migrated
 
 DEFAULT_SEAL = SnapshotSigner(b"our key", "today's sources")
 
@@ -59,7 +60,7 @@ class RegistryHarness:
     def __init__(self, url: str, signer: SnapshotSigner = DEFAULT_SEAL, **options: Any) -> None:
         self.now_s = 100.0
         self.sink = ListSink()
-        self.database = Database(url)
+        self.database = Database(migrated(url))
         self.database.upgrade()
         self.archive = Archive(self.database, 1 << 40, signer)
         self.slices = Slices(unwatched_s=600.0)

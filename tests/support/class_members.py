@@ -5,10 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from app import create_app
 from tests.patience import eventually
 from tests.support.permissions import API, Socket
-from tests.web.conftest import Browser, browser, settings
+from tests.web.conftest import Browser, browser, start_app
 
 
 class Member:
@@ -52,9 +51,8 @@ class Class:
     """A running server and its lecturer."""
 
     def __init__(self, folder: Path, **changes: Any) -> None:
-        self.app = create_app(settings(folder, class_mode=True, **changes))
+        self.app = start_app(folder, class_mode=True, **changes)
         self.synod = self.app.extensions["synod"]
-        self.synod.start()
         self.lecturer = self.with_token(self.synod.settings.token_drive)
         self.run = self.lecturer.paused(self.lecturer.get(f"/runs/{self.synod.runs.registry.default}"))
 

@@ -23,6 +23,7 @@ from app.runs.info import code_of
 from app.server.process.threads import ThreadHost
 from tests.patience import eventually
 from tests.support.class_members import Member
+from tests.support.migrations import migrated
 from tests.web.conftest import browser
 
 S = 1_000_000
@@ -72,7 +73,10 @@ class FullStore(RuleBasedStateMachine):
     def __init__(self, database_url: str) -> None:
         super().__init__()
         values = Settings(
-            database_url=database_url, scenario="explore", scalability=False, limit_per_minute=100_000
+            database_url=migrated(database_url),
+            scenario="explore",
+            scalability=False,
+            limit_per_minute=100_000,
         )
         self.settings = values.model_copy(update={"retain_bytes": LIMIT_BYTES})
         self.logs: dict[str, dict[int, bytes]] = {}

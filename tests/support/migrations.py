@@ -1,11 +1,16 @@
-"""Create a test database in an earlier format."""
+"""Create a test database in the current or in an earlier format."""
 
 from __future__ import annotations
+
+from functools import cache
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from alembic import command
 from alembic.config import Config
 
 from app.history.database import Database
+from app.history.files import create_private, file_of
 from app.history.upgrade import MIGRATIONS
 
 _TEXTS = ("scenario", "scenario_text", "core_version", "created_at", "error", "digest")
@@ -20,3 +25,21 @@ def migrate(database: Database, revision: str) -> None:
         config = Config(attributes={"connection": connection})
         config.set_main_option("script_location", str(MIGRATIONS))
         command.upgrade(config, revision)
+
+
+@cache
+def _migrated_file() -> bytes:
+    with TemporaryDirectory() as folder:
+        database = Database(f"sqlite:///{(file := Path(folder, 'template.sqlite'))}")
+        database.upgrade()
+        database.dispose()
+        return file.read_bytes()
+
+
+def migrated(url: str) -> str:
+    """Create a missing SQLite database as a copy of a migrated one, which saves a tenth of a second. Return its URL."""
+    if (file := file_of(url)) and not file.exists():
+        file.parent.mkdir(parents=True, exist_ok=True)
+        create_private(file)
+        file.write_bytes(_migrated_file())
+    return url

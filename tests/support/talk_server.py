@@ -13,13 +13,12 @@ from typing import Any
 
 import pytest
 
-from app import create_app
 from app.history.reader import EntryFilter
 from app.server.jobs.job import TALK_UPKEEP
 from app.vocabulary.ids import SECOND
 from app.world.version import BEHAVIOUR
 from tests.patience import eventually
-from tests.web.conftest import browser, settings
+from tests.web.conftest import browser, start_app
 
 
 def talk_at(*seconds: int) -> dict[str, Any]:
@@ -32,10 +31,8 @@ class Server:
         self.start()
 
     def start(self) -> None:
-        self.app = create_app(settings(self.folder, scenario="explore", token_drive="drive-token"))
-        self.synod, self.client = self.app.extensions["synod"], browser(self.app)
-        self.client.environ_base["HTTP_AUTHORIZATION"] = "Bearer drive-token"
-        self.synod.start()
+        self.app = start_app(self.folder, scenario="explore", token_drive="drive-token")
+        self.synod, self.client = self.app.extensions["synod"], browser(self.app, "drive-token")
         self.runs = self.synod.runs
         self.runs.set_pace(self.runs.registry.default, False, None, None)
         self.settle()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import gzip
 import zlib
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +18,7 @@ from werkzeug.test import TestResponse
 from app import create_app
 from app.environment.config import Settings
 from app.formats import zstd
+from tests.support.migrations import migrated
 
 DECODERS: dict[str, Callable[[bytes], bytes]] = {
     "gzip": gzip.decompress,
@@ -24,6 +26,7 @@ DECODERS: dict[str, Callable[[bytes], bytes]] = {
     "br": brotli.decompress,
     "zstd": zstd.decompress,
 }
+TOKENS = {"token_drive": "drive-token", "token_watch": "watch-token"}
 
 
 class Browser(FlaskClient):
@@ -42,9 +45,12 @@ class Browser(FlaskClient):
         return response
 
 
-def browser(app: Flask) -> Browser:
-    """Create a client for `app` with its own cookies."""
-    return Browser(app, app.response_class)
+def browser(app: Flask, token: str = "") -> Browser:
+    """Create a client for `app` with its own cookies, which sends `token` in a header."""
+    client = Browser(app, app.response_class)
+    if token:
+        client.environ_base["HTTP_AUTHORIZATION"] = f"Bearer {token}"
+    return client
 
 
 def settings(folder: Path, **changes: Any) -> Settings:
@@ -59,13 +65,27 @@ def settings(folder: Path, **changes: Any) -> Settings:
     return Settings(**values)
 
 
+def start_app(folder: Path, **changes: Any) -> Flask:
+    """Create an application on the database in `folder`, and start its services."""
+    app = create_app(values := settings(folder, **changes))
+    migrated(values.database)
+    app.extensions["synod"].start()
+    return app
+
+
+@contextmanager
+def running(folder: Path, **changes: Any) -> Iterator[Flask]:
+    app = start_app(folder, **changes)
+    try:
+        yield app
+    finally:
+        app.extensions["synod"].stop()
+
+
 @pytest.fixture(scope="module")
 def app(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Flask]:
-    app = create_app(settings(tmp_path_factory.mktemp("web")))
-    synod = app.extensions["synod"]
-    synod.start()
-    yield app
-    synod.stop()
+    with running(tmp_path_factory.mktemp("web")) as app:
+        yield app
 
 
 @pytest.fixture
