@@ -10,13 +10,13 @@ from urllib.parse import unquote, urljoin, urlsplit
 import pytest
 from click.testing import CliRunner
 
-from app import ROOT, create_app
+from app import ROOT
 from app.cli.groups import root
 from app.cli.tree import TOPICS, topic_of, walk
 from app.environment.manual import BUILT, Topic, manual_url
 from tests.support.manual import built_manual  # noqa: F401
 from tests.support.valid_lesson import VALID_LESSON
-from tests.web.conftest import browser, settings
+from tests.web.conftest import browser, running
 
 pytestmark = pytest.mark.usefixtures("built_manual")
 
@@ -99,8 +99,7 @@ def test_no_markdown_is_left_unconverted() -> None:
     "changes", [{"token_drive": "drive-token"}, {"class_mode": True}], ids=["tokens", "class"]
 )
 def test_server_gives_the_manual_to_anyone(tmp_path: Path, changes: dict[str, object]) -> None:
-    app = create_app(settings(tmp_path, limit_per_minute=2, url="http://localhost/synod", **changes))
-    try:
+    with running(tmp_path, limit_per_minute=2, url="http://localhost/synod", **changes) as app:
         client = browser(app)
         assert client.get("/synod/manual").location == "./manual/"
         page = client.get("/synod/manual/")
@@ -109,21 +108,16 @@ def test_server_gives_the_manual_to_anyone(tmp_path: Path, changes: dict[str, ob
         assert "<script>" not in page.text
         statuses = {"search.json": 200, "guides/runs.html": 200, "guides/": 404, "../dist/manifest.json": 404}
         assert {file: client.get(f"/synod/manual/{file}").status_code for file in statuses} == statuses
-    finally:
-        app.extensions["synod"].stop()
 
 
 @pytest.mark.slow
 def test_error_links_to_the_server_that_reports_it(tmp_path: Path) -> None:
     (tmp_path / "one.yaml").write_text(VALID_LESSON.replace("title: One", "titel: One"))
     changes = {"lessons": str(tmp_path), "url": "http://localhost/synod", "token_drive": "drive-token"}
-    app = create_app(settings(tmp_path, **changes))
-    try:
+    with running(tmp_path, **changes) as app:
         assert (
             "http://localhost/synod/manual/reference/scripts.html"
             in browser(app).get("/synod/api/v1/lessons?token=drive-token").text
         )
-    finally:
-        app.extensions["synod"].stop()
     output = CliRunner().invoke(root(), ["lesson", "check", str(tmp_path / "one.yaml")]).output
     assert (BUILT / "reference/scripts.html").as_uri() in output

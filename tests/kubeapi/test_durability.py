@@ -15,9 +15,9 @@ from tests.kubeapi.conftest import (
     deployment,
     new_cluster,
     secret,
-    start,
 )
 from tests.patience import eventually
+from tests.web.conftest import TOKENS, running
 
 PATHS = (
     f"{CORE}/configmaps",
@@ -77,22 +77,16 @@ def test_a_reopened_file_has_the_same_objects(server):
 
 @pytest.mark.slow
 def test_objects_are_the_same_in_a_stored_run_and_after_a_restart(tmp_path):
-    app = start(tmp_path)
-    try:
+    with running(tmp_path, **TOKENS) as app:
         api = new_cluster(app)
         before, _ = populate(api)
         synod = app.extensions["synod"]
         synod.runs.call_in_loop(lambda: synod.runs.registry.close(api.run))
         assert objects(api) == before
         assert api.send("POST", f"{CORE}/configmaps", config_map("late")).status_code == 503
-    finally:
-        app.extensions["synod"].stop()
-    app = start(tmp_path)
-    try:
+    with running(tmp_path, **TOKENS) as app:
         Api(app, api.run).rest("POST", "open", {})
         assert objects(Api(app, "").of(api.run)) == before
-    finally:
-        app.extensions["synod"].stop()
 
 
 def test_a_write_interrupted_by_a_pause_is_applied_whole(server):
@@ -118,13 +112,10 @@ def test_a_run_of_the_last_release_is_readable_without_executing_it(shared_dir, 
     release = shared_dir / "compat/5"
     (tmp_path / "web.sqlite").write_bytes(gzip.decompress((release / "synod.sqlite.gz").read_bytes()))
     written = json.loads((release / "files.json").read_text("utf-8"))["written"]
-    app = start(tmp_path)
-    try:
+    with running(tmp_path, **TOKENS) as app:
         api = Api(app, "").of(written["run"])
         found = objects(api)
         assert api.rest("GET", "")["state"] == "stored"
-    finally:
-        app.extensions["synod"].stop()
     (_, notes), (login,), pods, (shop,), replica_sets = found.values()
     assert (notes["data"], login["data"]) == (
         {"greeting": "雪 naïve"},

@@ -36,12 +36,11 @@ from tests.kubeapi.conftest import (
     deployment,
     new_cluster,
     secret,
-    start,
 )
 from tests.patience import eventually
 from tests.scenarios.small_clusters import as_text, node
 from tests.support.valid_lesson import VALID_LESSON
-from tests.web.conftest import browser
+from tests.web.conftest import TOKENS, browser, running
 
 Document = dict[str, Any]
 MARK = "hunter2"
@@ -137,21 +136,15 @@ def changes(api: Api, old: str, new: str) -> list[str]:
 
 @pytest.mark.slow
 def test_object_changes_only_with_its_original_also_in_a_branch_and_after_a_restart(tmp_path: Path) -> None:
-    app = start(tmp_path)
-    try:
+    with running(tmp_path, **TOKENS) as app:
         api = new_cluster(app)
         assert api.submit(real(web(password="a"))) == ["created"]
         assert changes(api, "a", "b") == ["unchanged", "configured"]
         branch = api.rest("POST", "branch", {"at_seq": api.rest("GET", "")["head_seq"]})["run"]
         assert changes(api.of(branch), "b", "c") == ["unchanged", "configured"]
-    finally:
-        app.extensions["synod"].stop()
-    app = start(tmp_path)
-    try:
+    with running(tmp_path, **TOKENS) as app:
         Api(app, api.run).rest("POST", "open", {})
         assert changes(Api(app, "").of(api.run), "b", "d") == ["unchanged", "configured"]
-    finally:
-        app.extensions["synod"].stop()
 
 
 @pytest.mark.slow

@@ -8,7 +8,6 @@ from typing import Any
 import pytest
 from flask import Flask
 
-from app import create_app
 from app.server.classes.audiences import WINDOW, AudienceService
 from app.server.streaming.audience import (
     Ask,
@@ -24,7 +23,7 @@ from app.server.streaming.audience import (
 )
 from tests.patience import eventually
 from tests.streaming.line import RecordingTransport
-from tests.web.conftest import settings
+from tests.web.conftest import start_app
 
 
 class Harness:
@@ -138,8 +137,7 @@ class Restarts:
     def restart(self) -> None:
         if self.synod is not None:
             self.synod.stop()
-        self.synod = create_app(settings(self.folder)).extensions["synod"]
-        self.synod.start()
+        self.synod = start_app(self.folder).extensions["synod"]
         eventually(
             lambda: not self.synod.runs.meta(self.synod.runs.registry.default)["rebuilding"],
             "the run is ready",

@@ -8,7 +8,6 @@ from unittest.mock import Mock
 
 import pytest
 
-from app import create_app
 from app.kubeapi.http.access import secret_of
 from app.server.common.permissions import embed_token
 from app.web.route_access import Grant, Permission
@@ -17,7 +16,7 @@ from tests.support.class_members import Class, Member, error
 from tests.support.class_polls import call
 from tests.support.permissions import API, WATCH, Socket, expected_permission, routes
 from tests.support.talk_server import talk_at
-from tests.web.conftest import browser, settings
+from tests.web.conftest import browser, running
 
 SECRET = "exam-answer"
 WRITE = {"type": "put-key", "client": "w1", "key": "x", "value": "1"}
@@ -286,12 +285,10 @@ def test_shared_link_to_a_comparison_outlasts_its_runs_until_it_is_withdrawn(roo
 
 @pytest.mark.slow
 def test_class_does_not_inherit_the_work_on_a_shared_cluster(tmp_path: Path) -> None:
-    app = create_app(settings(tmp_path))
-    alone, synod = Member(browser(app)), app.extensions["synod"]
-    synod.start()
-    earlier = alone.paused(alone.get(f"/runs/{synod.runs.registry.default}"))
-    assert alone.post(f"/runs/{earlier}/commands", id="a", command=WRITE).status_code == 201
-    synod.stop()
+    with running(tmp_path) as app:
+        alone = Member(browser(app))
+        earlier = alone.paused(alone.get(f"/runs/{app.extensions['synod'].runs.registry.default}"))
+        assert alone.post(f"/runs/{earlier}/commands", id="a", command=WRITE).status_code == 201
     with Class(tmp_path) as first:
         assert (reads(first.join(), earlier), reads(first.lecturer, earlier)) == (False, True)
         first.lecturer.post(f"/runs/{first.run}/commands", id="a", command=WRITE)
@@ -305,9 +302,8 @@ def test_class_does_not_inherit_the_work_on_a_shared_cluster(tmp_path: Path) -> 
         room.lecturer.post("/class/renew")
         assert reads(room.join(), run) is False
         shared = room.synod.runs.registry.default
-    alone_again = create_app(settings(tmp_path)).extensions["synod"]
-    alone_again.start()
-    alone_again.stop()
+    with running(tmp_path):
+        pass
     with Class(tmp_path) as later:
         assert reads(later.join(), shared) is False
 

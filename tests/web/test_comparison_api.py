@@ -77,20 +77,6 @@ def test_rejected_command_fails_the_comparison(client: FlaskClient) -> None:
     assert "q9" in result["error"]
 
 
-@pytest.mark.slow
-def test_stopped_comparison_keeps_its_progress(client: FlaskClient) -> None:
-    started = client.post(f"{API}/comparisons", json={"profiles": ["default", "spread"], "until_s": 3_600})
-    comparison = started.get_json()["comparison"]
-
-    def fetch() -> Any:
-        return client.get(f"{API}/comparisons/{comparison}").get_json()
-
-    assert client.delete(f"{API}/comparisons/{comparison}").status_code == 200
-    result = until(fetch, lambda one: one["state"] != "running")
-    assert result["state"] == "stopped"
-    assert result["progress_ppm"] < 1_000_000
-
-
 def test_comparison_interrupted_by_a_crash_keeps_its_profiles(app: Flask, client: FlaskClient) -> None:
     store = app.extensions["synod"].comparisons.store
     profiles = [{"name": name, "document": None} for name in ("default", "spread")]

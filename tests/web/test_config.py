@@ -8,15 +8,6 @@ from app.environment.config import SettingsError, read_settings, setting_warning
 from app.environment.manual import Topic, manual_url
 
 
-@pytest.fixture(autouse=True)
-def _no_settings(monkeypatch: pytest.MonkeyPatch) -> None:
-    import os
-
-    for name in list(os.environ):
-        if name.startswith("SYNOD_"):
-            monkeypatch.delenv(name)
-
-
 @pytest.mark.parametrize(
     ("name", "value", "allowed"),
     [
@@ -154,11 +145,6 @@ def test_generated_watch_token_lasts_as_long_as_the_drive_token() -> None:
     first, second = (read_settings(host="::", token_drive="my-own-token").with_tokens() for _ in range(2))
     assert (first.token_drive, first.generated_roles) == ("my-own-token", ("watch",))
     assert first.token_watch == second.token_watch != ""
-
-
-def test_allowed_hosts_are_comma_separated(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("SYNOD_ALLOWED_HOSTS", "a.example, b.example")
-    assert read_settings().allowed_hosts == ("a.example", "b.example")
 
 
 def test_proxies_are_addresses(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 import pytest
 from flask.testing import FlaskClient
 
-from app import create_app
-from tests.web.conftest import browser, settings
+from tests.web.conftest import browser, running
 
 API = "/api/v1"
 
@@ -26,25 +23,11 @@ def test_list_has_plain_texts_in_the_requested_language(
 
 @pytest.mark.slow
 def test_restart_keeps_the_home_run_after_a_challenge(tmp_path: Path) -> None:
-    def serve(act: Callable[[FlaskClient], Any]) -> Any:
-        app = create_app(settings(tmp_path, scenario="intro"))
-        app.extensions["synod"].start()
-        try:
-            return act(browser(app))
-        finally:
-            app.extensions["synod"].stop()
-
-    def listed(client: FlaskClient) -> Any:
-        return client.get(f"{API}/runs").get_json()
-
-    def teach(client: FlaskClient) -> str:
-        home = listed(client)["default"]
-        challenge = client.get(f"{API}/challenges").get_json()["challenges"][0]["id"]
-        assert client.post(f"{API}/challenges/{challenge}/open").status_code == 201
-        return str(home)
-
-    home = serve(teach)
-    after = serve(listed)
+    with running(tmp_path, scenario="intro") as app:
+        home = browser(app).get(f"{API}/runs").get_json()["default"]
+        assert browser(app).post(f"{API}/challenges/two-faults/open").status_code == 201
+    with running(tmp_path, scenario="intro") as app:
+        after = browser(app).get(f"{API}/runs").get_json()
     assert after["default"] == home
     assert [run["origin_code"] for run in after["runs"]] == ["challenge", ""]
     assert after["runs"][1]["playing"]

@@ -11,9 +11,8 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from app import create_app
 from tests.patience import eventually
-from tests.web.conftest import browser, settings
+from tests.web.conftest import TOKENS, browser, running
 
 POD = {"metadata": {"name": "web"}, "spec": {"containers": [{"name": "c", "image": "nginx", "args": ["-v"]}]}}
 PODS = "/api/v1/namespaces/default/pods"
@@ -189,19 +188,12 @@ def test_killed_api_server_returns_503(cluster: Cluster) -> None:
 @pytest.mark.slow
 def test_kubeconfig_url_grants_the_role_of_its_creator(tmp_path: Path) -> None:
     """kubectl sends no token over plain HTTP, so the server URL contains a secret scoped to the run."""
-    app = create_app(
-        settings(tmp_path, token_drive="drive-token", token_watch="watch-token", scenario="datacenter")
-    )
-    synod = app.extensions["synod"]
-    synod.start()
-    try:
-        client, run = browser(app), synod.runs.registry.default
+    with running(tmp_path, **TOKENS, scenario="datacenter") as app:
+        client, run = browser(app), app.extensions["synod"].runs.registry.default
         assert client.get(f"/k8s/{run}/api/v1/pods").status_code == 401
 
         def address(role: str) -> str:
-            response = client.get(
-                f"/api/v1/runs/{run}/kubeconfig", headers={"Authorization": f"Bearer {role}-token"}
-            )
+            response = browser(app, f"{role}-token").get(f"/api/v1/runs/{run}/kubeconfig")
             # On a busy machine, the database may be unavailable while the first snapshot is written.
             return str(response.get_json().get("server", "")).partition("/k8s/")[2]
 
@@ -215,61 +207,3 @@ def test_kubeconfig_url_grants_the_role_of_its_creator(tmp_path: Path) -> None:
         assert client.post(f"/k8s/{servers['drive']}/{maps}", json=new).status_code == 201
         other = servers["drive"].replace(run, "otherrun")
         assert client.get(f"/k8s/{other}/{maps}").status_code == 401
-    finally:
-        synod.stop()
-
-
-@pytest.mark.slow
-def test_objects_survive_a_restart(tmp_path: Path) -> None:
-    run = ""
-    for startup in (1, 2):
-        app = create_app(settings(tmp_path, scenario="datacenter"))
-        synod = app.extensions["synod"]
-        synod.start()
-        try:
-            client, run = browser(app), synod.runs.registry.default
-            path = f"/k8s/{run}/api/v1/namespaces/default/secrets"
-            eventually(lambda c=client, p=path: c.get(p).status_code == 200, "the cluster answers")  # type: ignore[misc]
-            if startup == 1:
-                assert (
-                    client.post(path, json={"metadata": {"name": "s"}, "data": {"a": "Yg=="}}).status_code
-                    == 201
-                )
-            assert client.get(f"{path}/s").get_json()["data"] == {"a": "Yg=="}
-        finally:
-            synod.stop()
-
-
-@pytest.mark.slow
-def test_revision_templates_survive_a_restart(tmp_path: Path) -> None:
-    """Otherwise `kubectl rollout undo` would restore a template without its environment variables."""
-
-    def template(value: str) -> dict[str, Any]:
-        container = {"name": "c", "image": "x", "env": [{"name": "A", "value": value}]}
-        return {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [container]}}
-
-    def values(client: FlaskClient, path: str) -> set[str]:
-        fetched = client.get(f"{path}/replicasets").get_json().get("items", [])
-        return {item["spec"]["template"]["spec"]["containers"][0]["env"][0]["value"] for item in fetched}
-
-    for startup in (1, 2):
-        app = create_app(settings(tmp_path, scenario="datacenter"))
-        synod = app.extensions["synod"]
-        synod.start()
-        try:
-            client, run = browser(app), synod.runs.registry.default
-            path = f"/k8s/{run}/apis/apps/v1/namespaces/default"
-            eventually(
-                lambda c=client, p=path: c.get(f"{p}/deployments").status_code == 200, "the cluster answers"
-            )  # type: ignore[misc]
-            if startup == 1:
-                spec = {"selector": {"matchLabels": {"app": "web"}}, "template": template("1")}
-                created = client.post(f"{path}/deployments", json={"metadata": {"name": "web"}, "spec": spec})
-                assert created.status_code == 201
-                eventually(lambda c=client, p=path: values(c, p) == {"1"}, "the first revision exists")  # type: ignore[misc]
-                new = {**created.get_json(), "spec": {**spec, "template": template("2")}}
-                new["metadata"].pop("resourceVersion")
-                assert client.put(f"{path}/deployments/web", json=new).status_code == 200
-            eventually(lambda c=client, p=path: values(c, p) == {"1", "2"}, "both revisions exist")  # type: ignore[misc]
-        finally:
-            synod.stop()

@@ -10,14 +10,13 @@ from unittest.mock import DEFAULT, Mock
 import pytest
 from flask.testing import FlaskClient
 
-from app import create_app
 from app.history import archive
 from app.history.database import DatabaseUnavailableError
 from app.server.course.lessons import LessonService
 from app.vocabulary.base import Refused
 from tests.patience import eventually
 from tests.support.valid_lesson import VALID_LESSON
-from tests.web.conftest import Browser, browser, settings
+from tests.web.conftest import Browser, browser, running
 
 API = "/api/v1/lessons"
 
@@ -71,11 +70,8 @@ def test_unknown_lesson_is_not_found(client: FlaskClient) -> None:
 @pytest.fixture(scope="module")
 def custom(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[Browser, Path]]:
     folder = tmp_path_factory.mktemp("own")
-    app = create_app(settings(folder, lessons=str(folder)))
-    synod = app.extensions["synod"]
-    synod.start()
-    yield browser(app), folder
-    synod.stop()
+    with running(folder, lessons=str(folder)) as app:
+        yield browser(app), folder
 
 
 def test_custom_lessons_are_listed_after_the_builtin_ones(custom: tuple[Browser, Path]) -> None:
@@ -145,12 +141,11 @@ def test_recorded_run_is_reused_after_a_restart(tmp_path: Path) -> None:
     """A run that has received further commands is not reused."""
     runs = []
     for _ in range(3):
-        app = create_app(settings(tmp_path))
-        synod = app.extensions["synod"]
-        synod.start()
-        runs.append(open_lesson(browser(app), "a-vote")["run"])
-        if len(runs) == 2:
-            accepted = synod.runs.command(runs[0], "k", {"type": "kill-node", "node": "a1"})
-            assert not isinstance(accepted, Refused), accepted
-        synod.stop()
+        with running(tmp_path) as app:
+            runs.append(open_lesson(browser(app), "a-vote")["run"])
+            if len(runs) == 2:
+                accepted = app.extensions["synod"].runs.command(
+                    runs[0], "k", {"type": "kill-node", "node": "a1"}
+                )
+                assert not isinstance(accepted, Refused), accepted
     assert runs[0] == runs[1] != runs[2]

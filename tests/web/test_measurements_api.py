@@ -7,12 +7,12 @@ import xml.etree.ElementTree as ET
 
 import pytest
 
-from app import create_app
 from app.server.experiments import measurement_store
 from tests.patience import eventually
 from tests.support.class_members import Class, Member, error
 from tests.support.measurements import measured
-from tests.web.conftest import browser, settings
+from tests.support.what_if_api import finish
+from tests.web.conftest import browser, running
 
 FAILOVER = {"question": "failover", "scenario": "datacenter:raft", "vary": {"replicas": [3, 5]}, "seeds": 8}
 FAILOVER["settings"] = {"observe": "1s"}
@@ -28,11 +28,6 @@ def begin(member, **request):
     response = member.post("/measurements", **request)
     assert response.status_code == 202, response.text
     return f"/measurements/{response.json['measurement']}"
-
-
-def finish(member, path):
-    eventually(lambda: member.get(path).json["state"] != "running", "the measurement ends")
-    return member.get(path).json
 
 
 def cancel(member, path):
@@ -124,16 +119,11 @@ def test_cancelling_keeps_the_finished_trials(user):
 
 @pytest.mark.slow
 def test_result_survives_a_restart(tmp_path):
-    results = []
-    for _ in range(2):
-        app = create_app(settings(tmp_path))
-        app.extensions["synod"].start()
+    with running(tmp_path) as app:
         user = Member(browser(app))
-        if not results:
-            path = begin(user, **FAILOVER)
-        results.append(finish(user, path))
-        app.extensions["synod"].stop()
-    assert results[0] == results[1]
+        before = finish(user, path := begin(user, **FAILOVER))
+    with running(tmp_path) as app:
+        assert finish(Member(browser(app)), path) == before
 
 
 @pytest.mark.slow

@@ -6,8 +6,7 @@ from pathlib import Path
 
 from flask.testing import FlaskClient
 
-from app import create_app
-from tests.web.conftest import browser, settings
+from tests.web.conftest import browser, running
 
 RUNS = "/api/v1/runs"
 PAUSED = {"scenario": "classroom", "playing": False}
@@ -28,12 +27,7 @@ def test_advancing_responds_on_arrival(client: FlaskClient, run: str) -> None:
 
 
 def test_wait_ends_at_the_api_timeout(tmp_path: Path) -> None:
-    app = create_app(settings(tmp_path, api_timeout_s=1))
-    synod = app.extensions["synod"]
-    synod.start()
-    try:
-        run = synod.runs.registry.default
+    with running(tmp_path, api_timeout_s=1) as app:
+        run = app.extensions["synod"].runs.registry.default
         response = browser(app).post(f"{RUNS}/{run}/pace", json={"until": "3600s", "wait": True})
-    finally:
-        synod.stop()
     assert (response.status_code, response.get_json()["error"]["code"]) == (504, "answer-overdue")

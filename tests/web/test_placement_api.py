@@ -10,6 +10,7 @@ from flask.testing import FlaskClient
 from app.runs.info import Origin
 from app.scenarios import load_scenario
 from app.server.common.scenario_text import text_of
+from tests.patience import eventually
 
 API = "/api/v1"
 SECOND = 1_000_000
@@ -24,21 +25,15 @@ def submit(at_us: int, name: str, count: int, cpu_milli: int) -> dict[str, Any]:
 def placed(app: Any) -> str:
     """Record a run with six small scheduled pods and one unschedulable pod."""
     synod = app.extensions["synod"]
-    synod.start()
     text = text_of(load_scenario("datacenter"))
     commands = [submit(3 * SECOND, "small", 6, 1_000), submit(4 * SECOND, "huge", 1, 9_000)]
     with app.app_context():
         meta = synod.replays.record("datacenter", text, 3, commands, 6 * SECOND, Origin("trace", {}))
+    eventually(lambda: synod.runs.meta(meta["run"])["rebuilding"] is None, "the run is ready")
     return str(meta["run"])
 
 
-def wait_until_rebuilt(client: FlaskClient, run: str) -> None:
-    while client.get(f"{API}/runs/{run}").get_json()["rebuilding"] is not None:
-        pass
-
-
 def test_explains_a_pending_pod(client: FlaskClient, placed: str) -> None:
-    wait_until_rebuilt(client, placed)
     explanation = client.get(f"{API}/runs/{placed}/pods/default/huge-0/why").get_json()
     assert (explanation["state"], explanation["node"], explanation["phase"]) == ("pending", "", "Pending")
     assert explanation["message"].startswith("0/6 nodes are available: 6 Insufficient cpu.")
@@ -54,7 +49,6 @@ def test_explains_a_pending_pod(client: FlaskClient, placed: str) -> None:
 
 
 def test_explains_a_bound_pod(client: FlaskClient, placed: str) -> None:
-    wait_until_rebuilt(client, placed)
     explanation = client.get(f"{API}/runs/{placed}/pods/default/small-0/why").get_json()
     assert explanation["state"] == "bound"
     assert explanation["suggestions"] == []
@@ -66,7 +60,6 @@ def test_explains_a_bound_pod(client: FlaskClient, placed: str) -> None:
 
 @pytest.mark.slow
 def test_pod_is_404_before_its_creation(client: FlaskClient, placed: str) -> None:
-    wait_until_rebuilt(client, placed)
     response = client.get(f"{API}/runs/{placed}/pods/default/huge-0/why?seq=10")
     assert response.status_code == 404
     message = response.get_json()["error"]["sentence"]
@@ -74,7 +67,6 @@ def test_pod_is_404_before_its_creation(client: FlaskClient, placed: str) -> Non
 
 
 def test_placement_metrics(client: FlaskClient, placed: str) -> None:
-    wait_until_rebuilt(client, placed)
     result = client.get(f"{API}/runs/{placed}/balance").get_json()
     metrics = result["figures"]
     assert sum(row["pods"] for row in result["nodes"]) == metrics["bound"] == 6
@@ -106,7 +98,6 @@ def test_placement_metrics(client: FlaskClient, placed: str) -> None:
 def test_invalid_request_is_rejected(
     client: FlaskClient, placed: str, path: str, status: int, expected: str
 ) -> None:
-    wait_until_rebuilt(client, placed)
     response = client.get(f"{API}/{path.format(run=placed)}")
     assert response.status_code == status
     assert expected in response.get_json()["error"]["sentence"]

@@ -11,7 +11,6 @@ import msgspec
 import pytest
 from flask import Flask
 
-from app import create_app
 from app.history.reader import EntryFilter
 from app.runs.info import Origin
 from app.server.common.verdicts import describe_verdicts, verdicts
@@ -21,7 +20,7 @@ from app.teaching.recordings import lessons
 from app.teaching.recordings.lessons import prerecord, prerecorded, record
 from tests.patience import eventually
 from tests.support.valid_lesson import VALID_LESSON
-from tests.web.conftest import browser, settings
+from tests.web.conftest import browser, running
 
 LESSON = parse_lesson(VALID_LESSON, "one.yaml")
 WATCH = "the-token-of-a-reader"
@@ -35,10 +34,8 @@ def built(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 @pytest.fixture
 def served(tmp_path: Path) -> Iterator[Flask]:
-    app = create_app(settings(tmp_path, token_drive="the-token-of-a-lecturer", token_watch=WATCH))
-    app.extensions["synod"].start()
-    yield app
-    app.extensions["synod"].stop()
+    with running(tmp_path, token_drive="the-token-of-a-lecturer", token_watch=WATCH) as app:
+        yield app
 
 
 def test_recording_is_ignored_once_the_lesson_or_the_code_changes(

@@ -13,7 +13,6 @@ import pytest
 from werkzeug.routing import Rule
 from werkzeug.serving import make_server
 
-from app import create_app
 from app.runs.info import Origin
 from app.runs.rebuild import Rebuild
 from app.server.common.scenario_text import scenario_text
@@ -23,7 +22,7 @@ from app.world.registry import COMMANDS
 from tests.cli.missing_targets import valid_command
 from tests.patience import eventually
 from tests.support.permissions import CONNECTION_EVENTS, EVENTS, Socket
-from tests.web.conftest import browser, settings
+from tests.web.conftest import browser, start_app
 
 API = "/api/v1"
 Plain = dict[str, Any]
@@ -72,9 +71,8 @@ class Server:
     """The app on a database, with one paused run."""
 
     def __init__(self, folder: Path, run: str = "") -> None:
-        self.app = create_app(settings(folder, scenario="intro"))
+        self.app = start_app(folder, scenario="intro")
         self.synod = synod = self.app.extensions["synod"]
-        synod.start()
         synod.runs.set_pace(synod.runs.registry.default, False, None, None)
         source = ("datacenter", scenario_text("datacenter"), 1, COMMANDS_BEFORE, UNTIL_US)
         self.run = run or synod.replays.record(*source, Origin("trace", {}))["run"]

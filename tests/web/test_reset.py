@@ -5,9 +5,8 @@ from contextlib import contextmanager
 
 import pytest
 
-from app import create_app
 from app.runs.rebuild import Rebuild
-from tests.web.conftest import browser, settings
+from tests.web.conftest import browser, running
 
 RUNS = "/api/v1/runs"
 SLOW = 0.05
@@ -16,12 +15,8 @@ SLOW = 0.05
 
 @contextmanager
 def serve(folder):
-    app = create_app(settings(folder))
-    app.extensions["synod"].start()
-    try:
+    with running(folder) as app:
         yield browser(app), app.extensions["synod"].runs
-    finally:
-        app.extensions["synod"].stop()
 
 
 def reset(client, run):

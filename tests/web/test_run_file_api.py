@@ -5,7 +5,6 @@ from __future__ import annotations
 import gzip
 import json
 import random
-from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -13,12 +12,11 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
-from app import create_app
 from app.server.common.errors import RefusedError
 from tests.patience import eventually
 from tests.scenarios.small_clusters import as_text, deployment, node
 from tests.support.run_files import opened, saved, wait_for_import
-from tests.web.conftest import browser, settings
+from tests.web.conftest import browser, running
 
 
 def test_imported_run_is_identical(client: FlaskClient, run: str) -> None:
@@ -142,21 +140,15 @@ def test_run_that_could_not_be_opened_is_not_saved(
 @pytest.mark.slow
 def test_opening_continues_after_a_restart(client: FlaskClient, run: str, tmp_path: Path) -> None:
     file = saved(client, run) | {"until_us": 300_000_000}
-    for first in (True, False):
-        app = create_app(settings(tmp_path))
-        synod, own = app.extensions["synod"], browser(app)
-        synod.start()
-        try:
-            if first:
-                opening = own.post("/api/v1/openings", json={"file": json.dumps(file)}).get_json()["opening"]
-                state = partial(own.get, f"/api/v1/openings/{opening}")
-                eventually(lambda state=state: state().get_json()["reached_ppm"], "it makes progress")
-            else:
-                assert own.get(f"/api/v1/openings/{opening}").get_json()["state"] == "running"
-                final = wait_for_import(own, own.get(f"/api/v1/openings/{opening}"), 200)
-                assert (final["state"], final["run"], final["identical"]) == ("done", opening, True)
-        finally:
-            synod.stop()
+    with running(tmp_path) as app:
+        opening = browser(app).post("/api/v1/openings", json={"file": json.dumps(file)}).get_json()["opening"]
+        path = f"/api/v1/openings/{opening}"
+        eventually(lambda: browser(app).get(path).get_json()["reached_ppm"], "it makes progress")
+    with running(tmp_path) as app:
+        resumed = browser(app).get(path)
+        assert resumed.get_json()["state"] == "running"
+        final = wait_for_import(browser(app), resumed, 200)
+    assert (final["state"], final["run"], final["identical"]) == ("done", opening, True)
 
 
 @pytest.mark.slow

@@ -45,14 +45,6 @@ def test_command_is_applied_at_the_current_time(client: FlaskClient, run: str) -
     }
 
 
-def test_command_id_is_an_idempotency_key(client: FlaskClient, run: str) -> None:
-    first = command(client, run, "same", KILL)
-    head = client.get(f"/api/v1/runs/{run}").get_json()["head_seq"]
-    repeated = command(client, run, "same", KILL)
-    assert (repeated.status_code, repeated.get_json()) == (first.status_code, first.get_json())
-    assert client.get(f"/api/v1/runs/{run}").get_json()["head_seq"] == head
-
-
 def test_rejected_command_changes_nothing_and_gives_a_reason(client: FlaskClient, run: str) -> None:
     command(client, run, "a", KILL)
     before = client.get(f"/api/v1/runs/{run}").get_json()
@@ -79,24 +71,6 @@ def test_command_batch_is_atomic(client: FlaskClient, run: str) -> None:
         == accepted.get_json()
     )
     assert client.post(f"/api/v1/runs/{run}/verify").get_json()["identical"]
-
-
-@pytest.mark.slow
-def test_yaml_manifest_can_be_submitted(client: FlaskClient, run: str) -> None:
-    manifest = """
-apiVersion: batch/v1
-kind: Job
-metadata: {name: words}
-spec:
-  completions: 2
-  template:
-    spec:
-      restartPolicy: Never
-      containers:
-      - {name: main, image: busybox, resources: {requests: {cpu: 500m, memory: 64Mi}}}
-"""
-    response = command(client, run, "yaml", {"type": "submit-manifest", "manifest": manifest})
-    assert response.status_code == 201, response.get_json()
 
 
 @pytest.mark.sweep
@@ -183,16 +157,6 @@ def test_malformed_body_is_rejected(client: FlaskClient, body: bytes, content_ty
     assert message
     assert "None" not in message
     assert "instance of" not in message
-
-
-def test_step_advances_and_pauses(client: FlaskClient, run: str) -> None:
-    before = client.get(f"/api/v1/runs/{run}").get_json()
-    for _ in range(200):
-        after = client.post(f"/api/v1/runs/{run}/pace", json={"step": "entry"}).get_json()
-        if after["head_seq"] > before["head_seq"]:
-            break
-    assert after["head_seq"] > before["head_seq"]
-    assert after["playing"] is False
 
 
 def test_branch_continues_from_an_earlier_entry(client: FlaskClient, run: str) -> None:

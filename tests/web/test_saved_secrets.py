@@ -13,7 +13,6 @@ from typing import Any
 import pytest
 from flask import Flask
 
-from app import create_app
 from app.history.exports import EXPORTS
 from app.history.files import file_of
 from app.runs.info import Origin
@@ -22,33 +21,23 @@ from tests.patience import eventually
 from tests.support.older_runs import new_run, pause, stored_as_older
 from tests.support.run_files import opened, saved, wait_for_import
 from tests.support.saved_secrets import ENCODED, SECRET, SUBMIT, VALUE
-from tests.web.conftest import Browser, browser, settings
+from tests.web.conftest import TOKENS, Browser, browser, running
 
 
 @pytest.fixture(scope="module")
 def app(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Flask]:
-    app = create_app(
-        settings(tmp_path_factory.mktemp("secrets"), token_drive="drive-token", token_watch="watch-token")
-    )
-    app.extensions["synod"].start()
-    yield app
-    app.extensions["synod"].stop()
-
-
-def client_of(app: Flask, role: str) -> Browser:
-    client = browser(app)
-    client.environ_base["HTTP_AUTHORIZATION"] = f"Bearer {role}-token"
-    return client
+    with running(tmp_path_factory.mktemp("secrets"), **TOKENS) as app:
+        yield app
 
 
 @pytest.fixture
 def client(app: Flask) -> Browser:
-    return client_of(app, "drive")
+    return browser(app, "drive-token")
 
 
 @pytest.fixture(scope="module")
 def run(app: Flask) -> str:
-    client = client_of(app, "drive")
+    client = browser(app, "drive-token")
     run = new_run(client)
     assert client.post(f"/api/v1/runs/{run}/commands", json={"id": "a", "command": SUBMIT}).status_code == 201
     other = {**SECRET, "metadata": {"name": "other"}}
@@ -59,7 +48,7 @@ def run(app: Flask) -> str:
 
 @pytest.fixture(scope="module")
 def comparison(app: Flask) -> str:
-    client = client_of(app, "drive")
+    client = browser(app, "drive-token")
     profiles = [one["name"] for one in client.get("/api/v1/profiles").get_json()["profiles"][:2]]
     body = {"profiles": profiles, "commands": [{"at_us": 0, "command": SUBMIT}], "until_s": 1}
     response = client.post("/api/v1/comparisons", json=body)
@@ -102,7 +91,7 @@ def test_no_export_and_no_response_to_a_watcher_contains_a_value(
     successful = set()
     for role, checked in (("watch", [*paths, *secrets]), ("drive", paths)):
         for path in checked:
-            response = client_of(app, role).get(path)
+            response = browser(app, f"{role}-token").get(path)
             assert VALUE.encode() not in response.data, path
             assert ENCODED.encode() not in response.data, path
             successful |= {path} if response.status_code == 200 else set()
@@ -113,7 +102,7 @@ def test_no_export_and_no_response_to_a_watcher_contains_a_value(
 
 
 def test_watcher_cannot_ask_for_values(app: Flask, run: str) -> None:
-    assert client_of(app, "watch").get(f"/api/v1/runs/{run}/file?include_secrets=true").status_code == 403
+    assert browser(app, "watch-token").get(f"/api/v1/runs/{run}/file?include_secrets=true").status_code == 403
 
 
 def test_saving_and_opening_name_the_omitted_secrets(client: Browser, run: str) -> None:

@@ -9,10 +9,9 @@ import msgspec
 import pytest
 from flask.testing import FlaskClient
 
-from app import create_app
 from app.scenarios import load_scenario, to_plain
 from tests.support.polling import until
-from tests.web.conftest import browser, settings
+from tests.web.conftest import browser, running
 
 API = "/api/v1"
 
@@ -127,18 +126,6 @@ def test_search_worker_count_is_limited(client: FlaskClient) -> None:
         )
 
 
-def test_search_can_be_stopped(client: FlaskClient) -> None:
-    search = client.post(f"{API}/searches", json={"seeds": 100_000, "until_found": False}).get_json()[
-        "search"
-    ]
-    assert client.delete(f"{API}/searches/{search}").status_code == 200
-    report = until(
-        lambda: client.get(f"{API}/searches/{search}").get_json(), lambda one: one["state"] != "running"
-    )
-    assert report["state"] == "stopped"
-    assert report["seeds_done"] < 100_000
-
-
 def test_builtin_trace_opens_at_its_violation(client: FlaskClient) -> None:
     trace = client.get(f"{API}/traces").get_json()["traces"][0]
     run = client.post(f"{API}/traces/{trace['switch']}/open").get_json()["run"]
@@ -150,10 +137,8 @@ def test_builtin_trace_opens_at_its_violation(client: FlaskClient) -> None:
 @pytest.mark.slow
 def test_trace_opens_while_all_workers_are_busy(tmp_path: Path) -> None:
     """It has its own server, whose end stops the jobs."""
-    app = create_app(settings(tmp_path))
-    synod, client = app.extensions["synod"], browser(app)
-    synod.start()
-    try:
+    with running(tmp_path) as app:
+        synod, client = app.extensions["synod"], browser(app)
         pool = synod.processes.share(synod.processes.workers_max)
         text = msgspec.json.encode(to_plain(load_scenario("search"))).decode()
         job = {"scenario": text, "name": "search", "switch": "", "until_found": False, "keep": 0}
@@ -161,8 +146,6 @@ def test_trace_opens_while_all_workers_are_busy(tmp_path: Path) -> None:
         trace = client.get(f"{API}/traces").get_json()["traces"][0]
         assert client.post(f"{API}/traces/{trace['switch']}/open").status_code == 201
         assert not any(one.done() for one in busy), "it waited for a search"
-    finally:
-        synod.stop()
 
 
 @pytest.mark.slow

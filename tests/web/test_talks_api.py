@@ -16,14 +16,13 @@ import pytest
 from click.testing import CliRunner
 from flask.testing import FlaskClient
 
-from app import create_app
 from app.cli.lesson import lesson
 from app.formats.talk import CAPTION_MAX, parse_talk
 from app.history.retention import Retention
 from app.history.talks import Talks
 from app.server.runs.replays import Replays
 from tests.patience import eventually
-from tests.web.conftest import browser, settings
+from tests.web.conftest import TOKENS, browser, running
 
 API = "/api/v1"
 WATCH = {"Authorization": "Bearer watch-token"}
@@ -46,17 +45,8 @@ steps:
 
 @contextmanager
 def serving(folder: Path) -> Iterator[FlaskClient]:
-    app = create_app(
-        settings(folder, demos=str(folder), token_drive="drive-token", token_watch="watch-token")
-    )
-    synod = app.extensions["synod"]
-    try:
-        synod.start()
-        client = browser(app)
-        client.environ_base["HTTP_AUTHORIZATION"] = "Bearer drive-token"
-        yield client
-    finally:
-        synod.stop()
+    with running(folder, demos=str(folder), **TOKENS) as app:
+        yield browser(app, "drive-token")
 
 
 @pytest.fixture

@@ -2,32 +2,18 @@
 
 import pytest
 
-from app import create_app
 from tests.patience import eventually
-from tests.web.conftest import browser, settings
+from tests.web.conftest import TOKENS, browser, running
 
-DRIVE, WATCH = "drive-token", "watch-token"
+DRIVE, WATCH = TOKENS.values()
 KILL = {"id": "kill", "command": {"type": "kill-node", "node": "s1"}}
 CONFIG_MAP = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "late"}}
 
 
-def start(folder):
-    app = create_app(settings(folder, runs_max=2, token_drive=DRIVE, token_watch=WATCH))
-    app.extensions["synod"].start()
-    return app
-
-
-def client_of(app, token=DRIVE):
-    client = browser(app)
-    client.environ_base["HTTP_AUTHORIZATION"] = f"Bearer {token}"
-    return client
-
-
 @pytest.fixture(scope="module")
 def app(tmp_path_factory):
-    app = start(tmp_path_factory.mktemp("unloading"))
-    yield app
-    app.extensions["synod"].stop()
+    with running(tmp_path_factory.mktemp("unloading"), runs_max=2, **TOKENS) as app:
+        yield app
 
 
 def create(client):
@@ -57,7 +43,7 @@ def unloaded_run(client):
     ids=["command", "playback", "kubectl"],
 )
 def test_write_resumes_an_unloaded_run(app, path, body):
-    client = client_of(app)
+    client = browser(app, DRIVE)
     run = unloaded_run(client)
     response = client.post(path.format(run), json=body)
     assert response.status_code < 300, response.get_json()
@@ -66,7 +52,7 @@ def test_write_resumes_an_unloaded_run(app, path, body):
 
 @pytest.mark.slow
 def test_read_only_client_reads_an_unloaded_run_without_resuming_it(app):
-    run, watcher = unloaded_run(client_of(app)), client_of(app, WATCH)
+    run, watcher = unloaded_run(browser(app, DRIVE)), browser(app, WATCH)
     assert watcher.get(f"/k8s/{run}/api/v1/nodes").status_code == 200
     assert watcher.post(f"/api/v1/runs/{run}/commands", json=KILL).status_code == 403
     assert meta(watcher, run)["state"] == "stored"
@@ -74,7 +60,7 @@ def test_read_only_client_reads_an_unloaded_run_without_resuming_it(app):
 
 @pytest.mark.slow
 def test_lesson_opens_on_a_full_server(app, monkeypatch):
-    client, synod = client_of(app), app.extensions["synod"]
+    client, synod = browser(app, DRIVE), app.extensions["synod"]
     waiting = unloaded_run(client)
     watched = set(synod.runs.registry.live)
     monkeypatch.setattr(synod.runs.hub, "watched", lambda run: int(run in watched))
@@ -92,11 +78,7 @@ def test_lesson_opens_on_a_full_server(app, monkeypatch):
 
 @pytest.mark.slow
 def test_unloaded_run_resumes_after_a_restart(tmp_path):
-    app = start(tmp_path)
-    run = unloaded_run(client_of(app))
-    app.extensions["synod"].stop()
-    app = start(tmp_path)
-    try:
-        assert client_of(app).post(f"/api/v1/runs/{run}/commands", json=KILL).status_code < 300
-    finally:
-        app.extensions["synod"].stop()
+    with running(tmp_path, runs_max=2) as app:
+        run = unloaded_run(browser(app))
+    with running(tmp_path, runs_max=2) as app:
+        assert browser(app).post(f"/api/v1/runs/{run}/commands", json=KILL).status_code < 300
