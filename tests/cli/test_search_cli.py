@@ -17,17 +17,10 @@ from app.history.database import Database
 from app.history.searches import Searches
 from app.protocols import PROTOCOLS
 from tests.support.checker_limits import lower_linearizability_limits
+from tests.support.migrations import migrated
 
 ROOT = Path(__file__).parent.parent.parent
 QUICK = ("--bug", "ignores-accepted-values")
-
-
-@pytest.mark.slow
-def test_bugs_are_listed(cli: Any) -> None:
-    rows = json.loads(cli("search", "--list-bugs", "--json").output)
-    assert len(rows) >= 25
-    assert all({"id", "sentence", "source"} <= set(row) for row in rows)
-    assert rows[0]["id"] in cli("search", "--list-bugs").output
 
 
 @pytest.mark.slow
@@ -42,6 +35,7 @@ def test_every_accepted_bug_is_listed(cli: Any) -> None:
     }
     assert {row["id"]: row["kind"] == "control" for row in rows} == labelled == expected
     assert expected["raft-without-pre-vote"]
+    assert all(row["sentence"] and row["source"] for row in rows)
 
 
 def test_every_harmless_variant_is_documented() -> None:
@@ -181,7 +175,7 @@ def start(
 
 
 @pytest.mark.slow
-def test_ctrl_c_saves_progress_for_resume(tmp_path: Path) -> None:
+def test_ctrl_c_saves_progress_for_resume(cli: Any, tmp_path: Path) -> None:
     database = tmp_path / "searches.sqlite"
     process = start(database, "search", "--seeds", "40", "--workers", "2", "--first-seed", "5", "--json")
     assert process.stderr is not None
@@ -194,18 +188,20 @@ def test_ctrl_c_saves_progress_for_resume(tmp_path: Path) -> None:
     assert (process.returncode, stopped["state"]) == (130, "stopped"), errors
     assert stopped["seeds"] < 40
     command = errors.strip().splitlines()[-1].removeprefix("Stopped. Resume with: flask ")
+    resume = *shlex.split(command), "--database", f"sqlite:///{database}"
     for option, message in (
         ("--seeds=41", "--seeds is 41,"),
         ("--first-seed=0", "has 5."),
         ("--until-found", "is on, "),
     ):
-        _, errors = (rejected := start(database, *shlex.split(command), option)).communicate()
-        assert (rejected.returncode, message in errors, stopped["search"] in errors) == (2, True, True), (
-            errors
+        rejected = cli(*resume, option)
+        assert (rejected.exit_code, message in rejected.stderr, stopped["search"] in rejected.stderr) == (
+            2,
+            True,
+            True,
         )
-    out, errors = start(database, *shlex.split(command), "--seeds=40", "--json").communicate()
-    report = json.loads(out)
-    assert (report["state"], report["search"]) == ("done", stopped["search"]), errors
+    report = json.loads(cli(*resume, "--seeds=40", "--json").stdout)
+    assert (report["state"], report["search"]) == ("done", stopped["search"])
     # Seeds that were in progress at the interrupt are tried again, but counted only once.
     assert report["seeds"] == 40
 
@@ -258,6 +254,7 @@ runpy.run_module(program, run_name="__main__")
 )
 def test_ctrl_c_at_any_moment(tmp_path: Path, moment: str, options: list[str], state: str | None) -> None:
     database = tmp_path / "searches.sqlite"
+    migrated(f"sqlite:///{database}")
     arguments = ["search", "--seeds", "60", "--workers", "1", *options]
     process = start(database, *moment.split(), *arguments, program=("-c", INTERRUPTED))
     out, errors = process.communicate()
@@ -270,7 +267,6 @@ def test_ctrl_c_at_any_moment(tmp_path: Path, moment: str, options: list[str], s
 def stored_states(database: Path) -> list[str]:
     """Return the state of each stored search."""
     db = Database(f"sqlite:///{database}")
-    db.upgrade()
     states = [one.state for one in Searches(db).newest()]
     db.dispose()
     return states

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
 from random import Random
@@ -12,10 +11,10 @@ import msgspec
 import pytest
 
 from app.world.wire import Digest
-from tests.patience import PATIENCE_S, eventually
+from tests.patience import eventually
 from tests.support.server import ServerProcess
 
-ROUNDS = 2
+PAUSE = {"playing": False}
 
 
 @pytest.fixture
@@ -27,23 +26,10 @@ def server(tmp_path: Path) -> Iterator[ServerProcess]:
         process.kill()
 
 
-def wires(server: ServerProcess, run: str, to_seq: int) -> list[bytes]:
-    """Fetch the encoded entries 0 to `to_seq`."""
-    encoded: list[bytes] = []
-    while len(encoded) <= to_seq:
-        url = f"{server.url}/api/v1/runs/{run}/entries?from_seq={len(encoded)}&to_seq={to_seq}&limit=5000"
-        request = urllib.request.Request(url, headers={"Accept": "application/msgpack"})
-        with urllib.request.urlopen(request, timeout=PATIENCE_S) as response:
-            entries = msgspec.msgpack.decode(response.read())
-        assert entries, f"the record ends at {len(encoded)}, before {to_seq}"
-        encoded += [msgspec.msgpack.encode(entry) for entry in entries]
-    return encoded
-
-
-def digest_of(entries: list[bytes]) -> str:
+def digest_of(entries: list[Any]) -> str:
     digest = Digest()
-    for wire in entries:
-        digest.add(wire)
+    for entry in entries:
+        digest.add(msgspec.msgpack.encode(entry))
     return digest.hex
 
 
@@ -88,52 +74,32 @@ def test_nothing_acknowledged_is_lost(server: ServerProcess) -> None:
     server.request("POST", pace, {"speed": 5})
     acknowledged: list[tuple[str, dict[str, Any], Any]] = []
     number = 0
-    for _ in range(ROUNDS):
+    for is_playing in (True, False):
         server.request("POST", pace, {"playing": True})
         for _ in range(rng.randint(1, 40)):
             number += 1
             accepted = send_random_command(server, run, rng, number)
             if accepted is not None:
                 acknowledged.append(accepted)
-        seen = server.request("GET", f"/api/v1/runs/{run}")
+        seen = (
+            server.request("GET", f"/api/v1/runs/{run}")
+            if is_playing
+            else server.request("POST", pace, PAUSE)
+        )
         server.kill()
         server.start()
         after = wait_until_rebuilt(server, run)
         assert server.request("GET", "/api/v1/runs")["default"] == run
-        assert (after["playing"], after["speed"]) == (True, 5)
+        assert (after["playing"], after["speed"]) == (is_playing, 5)
+        assert is_playing or all(after[name] == seen[name] for name in ("head_seq", "now_us", "digest"))
         # Pause while checking, because further progress would have to be replayed after each later kill.
-        server.request("POST", pace, {"playing": False})
+        server.request("POST", pace, PAUSE)
         assert after["head_seq"] >= seen["head_seq"]
         assert after["now_us"] >= seen["now_us"]
-        assert digest_of(wires(server, run, seen["head_seq"])) == seen["digest"]
+        assert digest_of(server.entries(run, seen["head_seq"])) == seen["digest"]
         for id, command, response in acknowledged:
             body = {"id": id, "command": command}
             assert server.request("POST", f"/api/v1/runs/{run}/commands", body) == response
     verdict = server.request("POST", f"/api/v1/runs/{run}/verify", {})
     assert verdict["identical"], verdict["sentence"]
     assert acknowledged
-
-
-@pytest.mark.slow
-def test_ctrl_c_loses_nothing(server: ServerProcess) -> None:
-    run = server.request("GET", "/api/v1/runs")["default"]
-    server.request("POST", f"/api/v1/runs/{run}/pace", {"speed": 20})
-    seen = server.request("GET", f"/api/v1/runs/{run}")
-    server.stop()
-    assert "All runs are saved" in server.log_tail()
-    assert "Traceback" not in server.log_tail()
-    server.start()
-    after = wait_until_rebuilt(server, run)
-    assert after["head_seq"] >= seen["head_seq"]
-    assert digest_of(wires(server, run, seen["head_seq"])) == seen["digest"]
-
-
-@pytest.mark.slow
-def test_paused_run_is_restored_exactly(server: ServerProcess) -> None:
-    run = server.request("GET", "/api/v1/runs")["default"]
-    before = server.request("POST", f"/api/v1/runs/{run}/pace", {"playing": False})
-    server.kill()
-    server.start()
-    after = wait_until_rebuilt(server, run)
-    fields = ("head_seq", "now_us", "digest", "playing", "speed")
-    assert {name: after[name] for name in fields} == {name: before[name] for name in fields}

@@ -40,8 +40,9 @@ def connect(server: ServerProcess) -> Iterator[Callable[..., AudienceClient]]:
 
 
 @pytest.fixture
-def run(server: ServerProcess) -> str:
-    return str(server.request("POST", "/api/v1/runs", {"scenario": "classroom", "seed": 7})["run"])
+def run(server: ServerProcess) -> Iterator[str]:
+    yield str(server.request("POST", "/api/v1/runs", {"scenario": "classroom", "seed": 7})["run"])
+    server.pause_all()
 
 
 @pytest.fixture
@@ -229,3 +230,18 @@ def test_kicked_participant_loses_access(
     console.call("end")
     other.wait_for("over.why", "ended")
     assert other.enter(code, "Ben")["refused"]["code"] == "room-unknown"
+
+
+def test_viewer_drives_only_with_the_drive_token(server: ServerProcess) -> None:
+    run = server.request("GET", "/api/v1/runs")["default"]
+    anonymous = ViewerClient(server.url, run)
+    with pytest.raises(Exception, match=r"refused|namespaces"):
+        anonymous.connect()
+    anonymous.close()
+    watcher, pause = ViewerClient(server.url, run, WATCH).connect(), {"run": run, "playing": False}
+    joined = watcher.join()
+    assert (joined["ok"], joined["driver"], joined["access"]["whose"]) == (True, False, "default")
+    assert watcher.call("pace", pause)["refused"]["code"] == "watch-only"
+    assert watcher.call("join", {"run": run, "token": DRIVE})["driver"] is True
+    assert watcher.call("pace", pause)["ok"]
+    watcher.close()

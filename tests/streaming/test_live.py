@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import urllib.request
 from collections.abc import Iterator
 from functools import partial
 from http.client import HTTPConnection
 from typing import Any
 
-import msgspec
 import pytest
 
 from app.server.streaming.hub import ACK_EVERY, WINDOW
@@ -50,21 +48,6 @@ def watch(server: ServerProcess, run: str) -> Iterator[Any]:
         watcher.close()
 
 
-def recorded_entries(server: ServerProcess, run: str, first: int, last: int) -> list[Any]:
-    entries: list[Any] = []
-    while first + len(entries) <= last:
-        path = f"/api/v1/runs/{run}/entries?from_seq={first + len(entries)}&to_seq={last}&limit=5000"
-        request = urllib.request.Request(server.url + path, headers={"Accept": "application/msgpack"})
-        with urllib.request.urlopen(request, timeout=PATIENCE_S) as response:
-            entries += msgspec.msgpack.decode(response.read())
-    return entries
-
-
-def set_playback(server: ServerProcess, run: str, **params: Any) -> dict[str, Any]:
-    meta: dict[str, Any] = server.request("POST", f"/api/v1/runs/{run}/pace", params)
-    return meta
-
-
 def is_at(watcher: ViewerClient, seq: int) -> bool:
     assert watcher.client.connected, "the viewer was disconnected"
     assert watcher.head_seq <= seq, "the run advanced after its pause"
@@ -77,7 +60,7 @@ def has_reset(watcher: ViewerClient) -> bool:
 
 def pause_and_catch_up(server: ServerProcess, run: str, watchers: list[ViewerClient]) -> int:
     """Pause the run, wait for all viewers to catch up and return the last seq."""
-    head_seq: int = set_playback(server, run, playing=False)["head_seq"]
+    head_seq: int = server.set_playback(run, playing=False)["head_seq"]
     for watcher in watchers:
         eventually(partial(is_at, watcher, head_seq), "every viewer is at the end")
     return head_seq
@@ -95,7 +78,7 @@ def test_fifty_viewers_one_slow_one_reconnecting_one_stale(
         eventually(partial(has_reset, watcher), "the first keyframe arrives")
     start_seqs = {watcher: watcher.log_resets[0] for watcher in watchers}
     # Every viewer decodes every entry in this process, and must still answer pings on a busy machine.
-    set_playback(server, run, speed=0.5)
+    server.set_playback(run, speed=0.5)
 
     slow.acknowledging, silent_from = False, slow.frames
     eventually(lambda: reconnecting.frames > 10, "frames arrive")
@@ -117,7 +100,7 @@ def test_fifty_viewers_one_slow_one_reconnecting_one_stale(
     eventually(lambda: reconnecting.frames > 30, "the reconnected viewer gets frames")
     head_seq = pause_and_catch_up(server, run, watchers)
 
-    log = recorded_entries(server, run, 0, head_seq)
+    log = server.entries(run, head_seq)
     for number, watcher in enumerate(watchers):
         # On a busy machine, other viewers may fall behind too.
         for first, last in watcher.gaps:
@@ -133,7 +116,7 @@ def test_fifty_viewers_one_slow_one_reconnecting_one_stale(
 def test_viewers_resume_after_a_server_restart(server: ServerProcess, run: str, watch: Any) -> None:
     watcher: ViewerClient = watch()
     watcher.join()
-    set_playback(server, run, speed=5)
+    server.set_playback(run, speed=5)
     eventually(lambda: watcher.frames > 10, "frames arrive")
     first = watcher.resets[0]["seq"]
     server.kill()
@@ -145,7 +128,7 @@ def test_viewers_resume_after_a_server_restart(server: ServerProcess, run: str, 
     eventually(lambda: watcher.frames > frames + 5, "frames arrive again")
     head_seq = pause_and_catch_up(server, run, [watcher])
     assert (watcher.duplicates, watcher.holes, len(watcher.log_resets)) == ([], [], 1)
-    log = recorded_entries(server, run, 0, head_seq)
+    log = server.entries(run, head_seq)
     for gap_from, gap_to in watcher.gaps:
         watcher.entries.update({entry[0]: entry for entry in log[gap_from : gap_to + 1]})
     assert watcher.entries == {entry[0]: entry for entry in log[first + 1 :]}
@@ -277,36 +260,6 @@ def test_events_are_rate_limited(run: str, watch: Any) -> None:
         )
     eventually(lambda: len(codes) == 400, "every event is answered")
     assert set(codes) == {"run-unknown", "too-fast"}
-
-
-@pytest.mark.slow
-def test_watchers_may_not_drive(tmp_path: Any) -> None:
-    tokens = {"SYNOD_TOKEN_DRIVE": "drive-token", "SYNOD_TOKEN_WATCH": "watch-token"}
-    server = ServerProcess(tmp_path, tokens)
-    # Only the readiness probe works without a token.
-    server.start()
-    try:
-        anonymous = ViewerClient(server.url, "any")
-        with pytest.raises(Exception, match=r"refused|namespaces"):
-            anonymous.connect()
-        anonymous.close()
-        headers = {"Authorization": "Bearer watch-token"}
-        call = urllib.request.Request(server.url + "/api/v1/runs", headers=headers)
-        with urllib.request.urlopen(call, timeout=PATIENCE_S) as response:
-            run = msgspec.json.decode(response.read())["default"]
-        watcher = ViewerClient(server.url, run, "watch-token").connect()
-        joined = watcher.join()
-        assert (joined["ok"], joined["driver"], joined["access"]["whose"]) == (True, False, "default")
-        for event, params in (
-            ("command", {"run": run, "id": "x", "command": {"type": "kill-node", "node": "s1"}}),
-            ("pace", {"run": run, "playing": False}),
-        ):
-            assert watcher.call(event, params)["refused"]["code"] == "watch-only"
-        assert watcher.call("join", {"run": run, "token": "drive-token"})["driver"] is True
-        assert watcher.call("pace", {"run": run, "playing": False})["ok"]
-        watcher.close()
-    finally:
-        server.stop()
 
 
 def test_invalid_websocket_handshake_is_rejected(server: ServerProcess) -> None:

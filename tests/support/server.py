@@ -13,6 +13,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+import msgspec
 import psutil
 
 from tests.patience import PATIENCE_S, eventually
@@ -158,13 +159,25 @@ class ServerProcess:
                 body = error.read().decode(errors="replace")
             raise ApiError(f"{method} {path}", error.code, body) from None
 
+    def entries(self, run: str, last_seq: int) -> list[Any]:
+        """Return a run's entries up to `last_seq`, as a viewer receives them."""
+        entries: list[Any] = []
+        while len(entries) <= last_seq:
+            url = f"{self.url}/api/v1/runs/{run}/entries?from_seq={len(entries)}&to_seq={last_seq}&limit=5000"
+            call = urllib.request.Request(url, headers={"Accept": "application/msgpack"})
+            with urllib.request.urlopen(call, timeout=PATIENCE_S) as response:
+                page = msgspec.msgpack.decode(response.read())
+            assert page, f"the record ends at {len(entries)}, before {last_seq}"
+            entries += page
+        return entries
+
     def create_run(self, **body: Any) -> str:
         """Create a run that is paused at its start, and return its ID."""
         return str(self.request("POST", "/api/v1/runs", {**body, "playing": False})["run"])
 
-    def set_playback(self, run: str, **params: Any) -> None:
-        """Change playback. `params` can include `playing`, `speed` and `step`."""
-        self.request("POST", f"/api/v1/runs/{run}/pace", params)
+    def set_playback(self, run: str, **params: Any) -> Any:
+        """Change playback, and return the run's metadata. `params` can include `playing`, `speed` and `step`."""
+        return self.request("POST", f"/api/v1/runs/{run}/pace", params)
 
     def pause_all(self) -> None:
         """Pause every run that is playing, so that it takes no CPU from later tests."""

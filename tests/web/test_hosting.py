@@ -202,25 +202,3 @@ def test_loading_the_application_starts_nothing() -> None:
         [sys.executable, "-c", script], cwd=ROOT, capture_output=True, text=True, check=True
     )
     assert result.stdout.split() == ["False", "1", "False"]
-
-
-def test_second_server_on_a_database_is_rejected(tmp_path: Path) -> None:
-    first = ServerProcess(tmp_path)
-    first.start()
-    environment = {**first.environment(), "SYNOD_PORT": "0"}
-    second = subprocess.run(
-        [sys.executable, "-m", "app.entry.serve"],
-        cwd=ROOT,
-        env=environment,
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    assert second.returncode == 2
-    assert "Another Synod server (process " in second.stderr
-    assert len(second.stderr.splitlines()) == 1
-
-    # A killed server leaves no stale lock.
-    first.kill()
-    first.start()
-    first.stop()

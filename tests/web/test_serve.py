@@ -46,7 +46,6 @@ def start(folder: Path, *flags: str, **changes: str) -> subprocess.CompletedProc
             "SYNOD_DATABASE_URL",
             id="database",
         ),
-        pytest.param({"SYNOD_SCENARIO": "nope", "SYNOD_PORT": "0"}, "classroom", id="no such scenario"),
     ],
 )
 def test_startup_error_is_one_line(tmp_path: Path, changes: dict[str, str], expected: str) -> None:
@@ -75,17 +74,21 @@ def test_port_in_use(tmp_path: Path) -> None:
 def test_second_start_prints_the_url_of_the_running_server(tmp_path: Path) -> None:
     server = ServerProcess(tmp_path)
     server.start()
-    result = start(
-        tmp_path, SYNOD_PORT=str(server.port), SYNOD_DATABASE_URL=server.environment()["SYNOD_DATABASE_URL"]
-    )
+    database = server.environment()["SYNOD_DATABASE_URL"]
+    results = [
+        start(tmp_path, SYNOD_PORT=str(port), SYNOD_DATABASE_URL=database) for port in (server.port, 0)
+    ]
     server.stop()
-    assert result.returncode == 2
-    assert server.url in result.stderr
-    assert "Port" not in result.stderr
+    for result in results:
+        [line] = result.stderr.splitlines()
+        assert (result.returncode, server.url in line, "Port" in line) == (2, True, False)
+        assert "Another Synod server (process " in line
 
 
 @pytest.mark.slow
-def test_first_run_is_explore_by_default(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_first_run_is_explore_and_a_later_scenario_setting_is_only_checked(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     server = ServerProcess(tmp_path)
     environment = {name: value for name, value in server.environment().items() if name != "SYNOD_SCENARIO"}
     monkeypatch.setattr(server, "environment", lambda: environment)
@@ -103,28 +106,16 @@ def test_first_run_is_explore_by_default(tmp_path: Path, monkeypatch: pytest.Mon
         eventually(lambda: phases() == ["Running"] * 2, "the scenario's tasks are running")
     finally:
         server.stop()
-
-
-@pytest.mark.slow
-def test_scenario_setting_applies_only_to_the_first_run(tmp_path: Path) -> None:
-    server = ServerProcess(tmp_path)
-    server.start()
-    server.stop()
-    server.extra = {"SYNOD_SCENARIO": "datacenter"}
+    environment["SYNOD_SCENARIO"] = "datacenter"
     server.start()
     server.stop()
     assert (
-        "Resuming the latest run (classroom). `synod runs new datacenter` starts a new one."
+        "Resuming the latest run (explore). `synod runs new datacenter` starts a new one."
         in server.log_tail()
     )
-    result = start(
-        tmp_path,
-        SYNOD_PORT="0",
-        SYNOD_SCENARIO="nope",
-        SYNOD_DATABASE_URL=server.environment()["SYNOD_DATABASE_URL"],
-    )
-    assert result.returncode == 2
-    assert "nope" in result.stderr
+    result = start(tmp_path, **environment | {"SYNOD_SCENARIO": "nope"})
+    [line] = result.stderr.splitlines()
+    assert (result.returncode, "nope" in line, "classroom" in line) == (2, True, True)
 
 
 @pytest.mark.slow
