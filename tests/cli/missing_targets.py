@@ -7,8 +7,11 @@ from typing import Any, get_origin
 
 import msgspec
 
+from app.cli.groups import load
+from app.cli.tree import walk
 from app.world.registry import COMMANDS
 
+PATHS = {source: path for path, source in walk()}
 MISSING, MISSING_ID = "nope", 9_999
 Fields = dict[str, Any]
 
@@ -82,3 +85,19 @@ def cases() -> Iterator[tuple[str, Fields]]:
         for field in msgspec.structs.fields(kind):
             if field.name in REFERENCES and (tag, field.name) not in NOT_REFERENCES:
                 yield f"{tag}.{field.name}", {**valid_command(tag), field.name: REFERENCES[field.name]}
+
+
+def cli_arguments(command: dict[str, Any]) -> list[str] | None:
+    """Return the command line for a command, or None if the CLI does not offer it."""
+    fields = dict(command)
+    tag = fields.pop("type")
+    if tag == "partition":
+        return ["fault", "partition", *(",".join(group) for group in fields["groups"])]
+    if tag not in PATHS:
+        return None
+    args = PATHS[tag].split()
+    for parameter in load(PATHS[tag]).params:
+        if (value := fields.get(parameter.name)) is not None:
+            text = "=".join(*value.items()) if isinstance(value, dict) else str(value)
+            args += [text] if parameter.required else [parameter.opts[0], text]
+    return args

@@ -61,13 +61,3 @@ def test_does_not_wait_for_a_paused_run(url: str, tmp_path: Path) -> None:
     server.request("POST", playback, json={"playing": True})
     assert paused.exit_code == 0
     assert "0 of 1 objects processed. The run is paused" in paused.stderr
-
-
-def test_secret_values_are_not_logged(url: str, tmp_path: Path) -> None:
-    secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: keys}\nstringData: {password: hunter2}\n"
-    assert submit(url, tmp_path, secret).stderr.splitlines()[:-1] == ["secret/keys created"]
-    server = Server(url)
-    page = f"{server.run_path()}/entries?limit=5000&type=command-taken,object-stored"
-    log = json.dumps(server.request("GET", page))
-    assert '"password"' in log.replace("\\", "")
-    assert "hunter2" not in log

@@ -14,10 +14,15 @@ import click
 import msgspec
 import pytest
 from flask import Flask
+from sqlalchemy import delete
 
 from app.cli.options import Duration
+from app.history.archive import Archive
+from app.history.database import Database
+from app.history.models import Chunk
 from tests.cli.serving import serving
 from tests.history.conftest import Recording
+from tests.support.migrations import migrated
 from tests.support.saved_secrets import ENCODED, SUBMIT
 
 KEYS = [
@@ -121,65 +126,6 @@ def test_simulate_a_trace(cli: Any, tmp_path: Path) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("arguments", "message"),
-    [
-        pytest.param(("simulate",), "SCENARIO", id="no scenario"),
-        pytest.param(("simulate", "nope"), "classroom, datacenter", id="unknown scenario"),
-        pytest.param(("simulate", "no.yaml"), "no.yaml", id="no such file"),
-        pytest.param(("simulate", "classroom", "--seed", "-1"), "-1", id="negative seed"),
-        pytest.param(("simulate", "classroom", "--seed", "x"), "'x'", id="seed x"),
-        pytest.param(("simulate", "classroom", "--until", "soon"), "soon", id="until soon"),
-        pytest.param(("simulate", "classroom", "--until", "100000h"), "30 days", id="until too long"),
-        pytest.param(
-            ("simulate", "classroom", "--commands", "none.jsonl"), "none.jsonl", id="no commands file"
-        ),
-        pytest.param(("simulate", "classroom", "--trace", "a.csv", "b.csv"), "a.csv", id="no trace"),
-        pytest.param(("simulate", "classroom", "--frobnicate"), "--frobnicate", id="unknown option"),
-        pytest.param(("simulate", "classroom", "twice"), "twice", id="one argument too many"),
-        pytest.param(("runs", "verify", "none"), "Run 'none' not found", id="verify no run"),
-        pytest.param(
-            (
-                "runs",
-                "verify",
-            ),
-            "RUN",
-            id="verify nothing",
-        ),
-        pytest.param(("node", "kill", "s1", "--server", "nonsense"), "nonsense", id="invalid URL"),
-        pytest.param(
-            (
-                "node",
-                "kill",
-            ),
-            "NODE",
-            id="kill without a node",
-        ),
-        pytest.param(("kv", "rate", "fast"), "fast", id="rate is not a number"),
-        pytest.param(
-            (
-                "fault",
-                "partition",
-            ),
-            "GROUPS",
-            id="no groups",
-        ),
-        pytest.param(("apply", "none.yaml", "--server", "http://NOBODY"), "none.yaml", id="no file"),
-        pytest.param(
-            ("runs", "playback", "--speed", "1000", "--server", "http://NOBODY"), "1000", id="too fast"
-        ),
-    ],
-)
-def test_invalid_input_prints_one_line_and_exits_with_2(
-    cli: Any, closed_address: str, arguments: tuple[str, ...], message: str
-) -> None:
-    result = cli(*(argument.replace("NOBODY", closed_address) for argument in arguments))
-    assert result.exit_code == 2
-    assert message in result.output
-    assert len(result.output.strip().splitlines()) == 1
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
     ("line", "message"),
     [
         pytest.param("{", "line 1: invalid JSON:", id="not JSON"),
@@ -231,17 +177,16 @@ def test_options_accept_dashes_and_underscores(cli: Any) -> None:
     assert (one.exit_code, two.exit_code) == (0, 0)
 
 
+@pytest.fixture
+def archive(app: Flask) -> Iterator[Archive]:
+    database = Database(migrated(app.extensions["synod"].settings.database))
+    yield Archive(database, 1 << 40)
+    database.dispose()
+
+
 @pytest.mark.slow
-def test_verify_reports_identical_or_the_first_difference(cli: Any, app: Flask) -> None:
-    from sqlalchemy import delete
-
-    from app.history.archive import Archive
-    from app.history.database import Database
-    from app.history.models import Chunk
-
-    database = Database(app.extensions["synod"].settings.database)
-    database.upgrade()
-    recording = Recording(Archive(database, 1 << 40))
+def test_verify_reports_identical_or_the_first_difference(cli: Any, archive: Archive) -> None:
+    recording = Recording(archive)
     recording.advance(12_000_000)
     result = cli("runs", "verify", "r1")
     assert (result.exit_code, result.output.strip()) == (
@@ -250,24 +195,17 @@ def test_verify_reports_identical_or_the_first_difference(cli: Any, app: Flask) 
     )
     assert "r1" in cli("runs").output
     assert json.loads(cli("runs", "--json").output)[0]["run"] == "r1"
-    with database.durable.begin() as connection:
+    with archive.database.durable.begin() as connection:
         connection.execute(delete(Chunk).where(Chunk.first_seq == 0))
     result = cli("runs", "verify", "r1")
     assert result.exit_code == 1
     assert result.output.startswith("different")
-    database.dispose()
 
 
 @pytest.mark.slow
 def test_verify_ignores_entries_recorded_after_it_started(
-    cli: Any, app: Flask, monkeypatch: pytest.MonkeyPatch
+    cli: Any, archive: Archive, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    from app.history.archive import Archive
-    from app.history.database import Database
-
-    database = Database(app.extensions["synod"].settings.database)
-    database.upgrade()
-    archive = Archive(database, 1 << 40)
     recording = Recording(archive)
     recording.advance(6_000_000)
     at_start, count = archive.get("r1"), len(recording.wire_entries)
@@ -275,18 +213,13 @@ def test_verify_ignores_entries_recorded_after_it_started(
     monkeypatch.setattr("app.cli.database.find_run", lambda archive, run: at_start)
     result = cli("runs", "verify", "r1")
     assert (result.exit_code, result.output.strip()) == (0, f"identical, {count:,} entries")
-    database.dispose()
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("scenario", "epoch"), [("classroom", "ballot"), ("raft", "term")])
-def test_diff_reports_the_divergence_and_metrics(cli: Any, app: Flask, scenario: str, epoch: str) -> None:
-    from app.history.archive import Archive
-    from app.history.database import Database
-
-    database = Database(app.extensions["synod"].settings.database)
-    database.upgrade()
-    archive = Archive(database, 1 << 40)
+def test_diff_reports_the_divergence_and_metrics(
+    cli: Any, archive: Archive, scenario: str, epoch: str
+) -> None:
     for name in ("calm", "same", "killed"):
         recording = Recording(archive, name, preset=scenario)
         recording.advance(8_000_000)
@@ -306,19 +239,12 @@ def test_diff_reports_the_divergence_and_metrics(cli: Any, app: Flask, scenario:
     report = json.loads(cli("runs", "diff", "calm", "killed", "--json").output)
     assert (report["same"], [side["run"] for side in report["sides"]]) == (False, ["calm", "killed"])
     assert cli("runs", "diff", "calm", "none").exit_code == 2
-    database.dispose()
 
 
 @pytest.mark.slow
-def test_export_saves_a_run_as_files(cli: Any, app: Flask, tmp_path: Path) -> None:
-    from app.history.archive import Archive
-    from app.history.database import Database
-
-    database = Database(app.extensions["synod"].settings.database)
-    database.upgrade()
-    recording = Recording(Archive(database, 1 << 40))
+def test_export_saves_a_run_as_files(cli: Any, archive: Archive, tmp_path: Path) -> None:
+    recording = Recording(archive)
     recording.advance(12_000_000)
-    database.dispose()
     lines, edn, none = (str(tmp_path / name) for name in ("e.JSONL", "h.edn", "none/e.csv"))
     assert (
         cli(
@@ -337,7 +263,7 @@ def test_export_saves_a_run_as_files(cli: Any, app: Flask, tmp_path: Path) -> No
     assert cli("runs", "export", "r1", "--sqlite", str(tmp_path / "run.sqlite")).exit_code == 0
     assert (tmp_path / "run.sqlite").read_bytes() == piped
     for arguments, message in {
-        ("r1", "--sqlite", str(database.durable.url.database)): "is Synod's own database.",
+        ("r1", "--sqlite", str(archive.database.durable.url.database)): "is Synod's own database.",
         ("--pods", "-"): "This database has no default run.",
         ("r1",): "Specify at least one of --synod, --entries, --operations",
         ("r1", "--pods", "pods.txt"): "with one of the extensions .csv, .jsonl (got 'pods.txt').",

@@ -16,18 +16,15 @@ from flask import Flask
 import synod
 from app import create_app
 from app.cli import actions, outcomes
-from app.cli.groups import load
-from app.cli.tree import walk
 from app.server.viewers import ViewerService
 from app.world.registry import decode_command
 from tests.cli.inputs import WEB
-from tests.cli.missing_targets import MISSING, MISSING_ID, cases, unclassified_fields
+from tests.cli.missing_targets import MISSING, MISSING_ID, cases, cli_arguments, unclassified_fields
 from tests.cli.serving import serving
 from tests.patience import PATIENCE_S, eventually
 from tests.web.conftest import settings
 
 CASES = dict(cases())
-PATHS = {source: path for path, source in walk()}
 
 
 class Harness:
@@ -85,22 +82,6 @@ def simulate(app: Flask, *commands: tuple[int, dict[str, Any]], until: str = "1m
     script = json.dumps([{"at_us": at_us, "command": command} for at_us, command in commands])
     args = ["simulate", "classroom", "--until", until, "--json", "--commands", "-"]
     return app.test_cli_runner().invoke(args=args, input=script)
-
-
-def cli_arguments(command: dict[str, Any]) -> list[str] | None:
-    """Return the command line for a command, or None if the CLI does not offer it."""
-    fields = dict(command)
-    tag = fields.pop("type")
-    if tag == "partition":
-        return ["fault", "partition", *(",".join(group) for group in fields["groups"])]
-    if tag not in PATHS:
-        return None
-    args = PATHS[tag].split()
-    for parameter in load(PATHS[tag]).params:
-        if (value := fields.get(parameter.name)) is not None:
-            text = "=".join(*value.items()) if isinstance(value, dict) else str(value)
-            args += [text] if parameter.required else [parameter.opts[0], text]
-    return args
 
 
 def assert_names(message: str, run_label: str) -> None:

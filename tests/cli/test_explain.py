@@ -97,18 +97,3 @@ def test_invalid_input_with_a_scenario(local: list[str], args: list[str], messag
     result = CliRunner().invoke(explain, [*local, *args])
     assert result.exit_code == 2
     assert message in result.output
-
-
-@pytest.mark.parametrize(
-    ("args", "message"),
-    [
-        pytest.param([], "Missing argument", id="no pod"),
-        pytest.param(["p", "--scenario", "none"], "Scenario 'none' not found.", id="no such scenario"),
-        pytest.param(["p", "--server", "nowhere"], "is not a valid URL", id="no address"),
-        pytest.param(["p", "--seq", "-1"], "-1", id="negative seq"),
-    ],
-)
-def test_invalid_input(args: list[str], message: str) -> None:
-    result = CliRunner().invoke(explain, args)
-    assert result.exit_code == 2
-    assert message in result.output

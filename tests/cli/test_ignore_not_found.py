@@ -18,12 +18,11 @@ from app.cli.tree import walk
 from app.environment.config import Settings
 from app.world.registry import decode_command
 from app.world.targets import needs_object
-from tests.cli.missing_targets import cases
+from tests.cli.missing_targets import PATHS, cases, cli_arguments
 from tests.cli.serving import serving
 
 Fields = dict[str, Any]
 FLAG = "--ignore-not-found"
-PATHS = {source: path for path, source in walk()}
 CASES = {
     name: command
     for name, command in cases()
@@ -60,14 +59,6 @@ def fields_of(command: Fields) -> Fields:
     return {name: value for name, value in command.items() if name != "type"}
 
 
-def arguments_of(command: Fields) -> list[str]:
-    arguments = PATHS[command["type"]].split()
-    for parameter in load(PATHS[command["type"]]).params:
-        if (value := command.get(parameter.name)) is not None:
-            arguments += [str(value)] if parameter.required else [parameter.opts[0], str(value)]
-    return arguments
-
-
 def simulate(commands: list[Fields], *options: str) -> Result:
     script = json.dumps([{"at_us": 5_000_000, "command": command} for command in commands])
     arguments = ["simulate", "classroom", "--until", "15s", "--json", "--commands", "-", *options]
@@ -84,7 +75,7 @@ def test_exactly_these_commands_have_the_option() -> None:
 @pytest.mark.sweep
 @pytest.mark.parametrize("command", CASES.values(), ids=CASES)
 def test_command_line(server: tuple[Any, str, str], command: Fields) -> None:
-    arguments = [*arguments_of(command), "--server", server[2]]
+    arguments = [*cli_arguments(command), "--server", server[2]]
     assert CliRunner().invoke(root(), arguments).exit_code == 2
     result = CliRunner().invoke(root(), [*arguments, FLAG])
     assert (result.exit_code, list(json.loads(result.stdout))) == (0, ["at_us", "seq"])

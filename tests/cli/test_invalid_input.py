@@ -64,6 +64,30 @@ def test_undecodable_argument_is_not_blamed_on_the_server(cli: Any, line: str) -
     assert_one_line_error(cli(*arguments, "--server", CLOSED_ADDRESS), "An argument is not valid")
 
 
+@pytest.mark.parametrize(
+    ("line", "message"),
+    [
+        ("simulate", "SCENARIO"),
+        ("simulate nope", "classroom, datacenter"),
+        ("simulate no.yaml", "no.yaml"),
+        ("simulate classroom --seed x", "'x'"),
+        ("simulate classroom --until soon", "soon"),
+        ("simulate classroom --until 100000h", "30 days"),
+        ("simulate classroom --frobnicate", "--frobnicate"),
+        ("simulate classroom twice", "twice"),
+        ("runs verify", "RUN"),
+        ("node kill", "NODE"),
+        ("pod explain", "Missing argument"),
+        ("pod explain p --scenario none", "Scenario 'none' not found."),
+        ("kv rate fast", "fast"),
+        ("fault partition", "GROUPS"),
+        (f"runs playback --speed 1000 --server {CLOSED_ADDRESS}", "1000"),
+    ],
+)
+def test_invalid_or_missing_argument(cli: Any, line: str, message: str) -> None:
+    assert_one_line_error(cli(*line.split()), message)
+
+
 PATH_COMMANDS = (
     "simulate {}",
     "simulate classroom --commands {}",

@@ -59,37 +59,20 @@ def test_pauses_when_a_client_has_waited_long_enough(harness):
 
 
 @pytest.mark.parametrize(
-    ("text", "hint"),
+    ("text", "message"),
     [
-        ("leader-elect", "until 'leader-elect': unknown condition. Did you mean leader-elected?"),
-        (
-            "???",
-            "until '???': unknown condition. Examples: 42.5s, leader-elected, leader=s3, waited=2s, broken",
-        ),
-        (
-            "waited=x",
-            "until 'waited=x': unknown condition. Examples: 42.5s, leader-elected, leader=s3, waited=2s, broken",
-        ),
+        ("leader-elect", "unknown condition. Did you mean leader-elected?"),
+        ("???", "unknown condition. Examples: 42.5s, leader-elected, leader=s3, waited=2s, broken"),
+        ("waited=x", "unknown condition. Examples: 42.5s, leader-elected, leader=s3, waited=2s, broken"),
+        ("leader=s9", "no such storage node. Available: s1, s3"),
+        ("broken=agreemnt", "unknown invariant. Available: agreement, validity, promises, votes,"),
     ],
 )
-def test_unknown_condition_is_rejected(text, hint):
-    with pytest.raises(UntilError, match=r"': unknown condition\.") as raised:
-        parse_until(text)
-    assert hint in str(raised.value)
-
-
-def test_unknown_leader_is_rejected_with_the_candidates():
+def test_unknown_condition_is_rejected_with_the_alternatives(text, message):
     parse_until("leader=s3").check(0, ("s1", "s3"))
-    with pytest.raises(UntilError, match=r"until 'leader=s9': no such storage node\. Available: s1, s3"):
-        parse_until("leader=s9").check(0, ("s1", "s3"))
-
-
-def test_unknown_invariant_is_rejected_with_the_known_ones():
-    with pytest.raises(
-        UntilError,
-        match=r"until 'broken=agreemnt': unknown invariant\. Available: agreement, validity, promises, votes,",
-    ):
-        parse_until("broken=agreemnt")
+    with pytest.raises(UntilError) as raised:
+        parse_until(text).check(0, ("s1", "s3"))
+    assert f"until {text!r}: {message}" in str(raised.value)
 
 
 @pytest.mark.parametrize(
