@@ -94,7 +94,7 @@ def cli(request: pytest.FixtureRequest, app: Flask, folder: Path, monkeypatch: p
 
 def raising(error: BaseException) -> Callable[..., Any]:
     def fail(*_: Any, **__: Any) -> None:
-        raise error
+        raise error.with_traceback(None)  # Otherwise its traceback grows with every call.
 
     return fail
 

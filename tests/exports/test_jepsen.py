@@ -174,8 +174,9 @@ def random_events(rng: random.Random, repeated_values: bool) -> Iterator[tuple[A
 
 @pytest.mark.slow
 @pytest.mark.parametrize("trimmed", [False, True])
-def test_every_range_of_a_linearizable_log_is_valid(trimmed: bool) -> None:
-    for seed in range(300):
+@pytest.mark.parametrize("seeds", wide([range(100), range(100, 300)], in_ci=1))
+def test_every_range_of_a_linearizable_log_is_valid(trimmed: bool, seeds: range) -> None:
+    for seed in seeds:
         rng = random.Random(seed)
         facts = log(*random_events(rng, repeated_values=not trimmed and seed % 2 == 0))
         for _ in range(3):

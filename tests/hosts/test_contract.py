@@ -28,3 +28,8 @@ class TestWorker(HostContract):
     def host(cls, tmp_path_factory):
         with closing(LocalWorker(tmp_path_factory.mktemp("worker"))) as worker:
             yield worker
+
+    @pytest.mark.parametrize("scenario", ["classroom", "single-decree"])
+    def test_digest_is_that_of_this_python(self, host, scenario):
+        """The server covers every scenario, and this host differs from it only in how it drives a run."""
+        super().test_digest_is_that_of_this_python(host, scenario)

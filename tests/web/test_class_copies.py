@@ -20,6 +20,7 @@ pytestmark = pytest.mark.slow
 
 KILL = {"type": "kill-node", "node": "s1"}
 READS = ("", "/entries", "/keyframe", "/summary", "/file", "/talk", *(f"/exports/{file}" for file in FILES))
+MAIN_READS = ("", "/file", "/talk")
 
 
 def created(response, field: str = "run"):
@@ -124,6 +125,8 @@ def played(member: Member, created_run) -> str:
     assert member.post(f"/runs/{run}/pace", until="3s", speed=100, wait=True).status_code == 200
     assert member.post(f"/runs/{run}/commands", id="a", command=KILL).status_code == 201
     assert member.post(f"/runs/{run}/pace", until="4s", speed=100, wait=True).status_code == 200
+    # A restarted copy inherits the speed, and plays until the module ends.
+    assert member.post(f"/runs/{run}/pace", speed=0.05).status_code == 200
     return run
 
 
@@ -150,11 +153,12 @@ def cast(room: Class, source: str) -> tuple[dict[str, Member], str]:
     return roles, run
 
 
-def access(room: Class, member: Member, run: str) -> set[bool]:
+def access(room: Class, member: Member, run: str, reads: tuple[str, ...] = READS) -> set[bool]:
     """Return the different answers that the routes and the socket give to whether somebody may read a run."""
-    paths = [*(f"{API}/runs/{run}{path}" for path in READS), f"/embed/{run}", f"/k8s/{run}/api/v1/nodes"]
+    paths = [*(f"{API}/runs/{run}{path}" for path in reads), f"/embed/{run}", f"/k8s/{run}/api/v1/nodes"]
     if member.get(f"/runs/{run}").status_code == 200:
-        paths = [f"{API}/runs/{run}/exports/run.sqlite"]  # Writing every export takes ten times as long.
+        # Writing every export takes ten times as long.
+        paths = [f"{API}/runs/{run}{'/exports/run.sqlite' if reads is READS else '/talk'}"]
     answers = set()
     for path in paths:
         with member.client.get(path) as response:
@@ -181,12 +185,16 @@ def test_table_has_every_route_that_copies_a_run(room: Class) -> None:
 
 @pytest.mark.parametrize(("maker", "source"), READERS)
 def test_copy_is_read_only_by_those_who_may(room: Class, maker: str, source: str) -> None:
+    """Who may read a run does not depend on the route, so only one kind of copy tries them all."""
     roles, run = cast(room, source)
     for name, copy in COPIES.items():
         for made in copy.make(roles[maker], run) if copy.route or maker == "lecturer" else ():
             for role, member in roles.items():
                 may_read = role in READERS[maker, source]
-                assert access(room, member, made) == {may_read}, (name, role)
+                assert access(room, member, made, READS if name == "branch" else MAIN_READS) == {may_read}, (
+                    name,
+                    role,
+                )
                 assert may_read or not mentions(member, made), (name, role)
             assert name == "detour" or mentions(roles[maker], made), name
 

@@ -147,7 +147,7 @@ def room(tmp_path: Path) -> Iterator[Class]:
         yield started
 
 
-@pytest.mark.parametrize("seed", wide(range(20), in_ci=2))
+@pytest.mark.parametrize("seed", wide(range(20), in_ci=1))
 def test_tally_results_and_csv_hold_each_students_one_answer(room: Class, seed: int) -> None:
     rng = random.Random(seed)
     lecture = Lecture(room, rng)

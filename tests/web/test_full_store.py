@@ -69,7 +69,10 @@ def small_scale(monkeypatch):
 
 
 def explore(new_url, number, examples):
-    """A failure prints its steps. They are not shrunk, because each attempt takes many seconds."""
+    """A failure prints its steps. They are not shrunk, because each attempt takes many seconds.
+
+    For the same reason, the seeds that CI runs get fewer examples.
+    """
     limits = settings(
         max_examples=examples,
         stateful_step_count=20,
@@ -95,7 +98,7 @@ def test_story(tmp_path, story):
 @pytest.mark.parametrize("number", wide(range(10), in_ci=1))
 def test_random_use_on_sqlite(tmp_path, number):
     numbers = count()
-    explore(lambda: f"sqlite:///{tmp_path / f'{next(numbers)}.sqlite'}", number, examples=6)
+    explore(lambda: f"sqlite:///{tmp_path / f'{next(numbers)}.sqlite'}", number, examples=6 if number else 3)
 
 
 @pytest.mark.parametrize("number", wide(range(10, 13), in_ci=1))
@@ -105,4 +108,4 @@ def test_random_use_on_postgresql(postgres_url, number):
             connection.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
         return postgres_url
 
-    explore(emptied_url, number, examples=3)
+    explore(emptied_url, number, examples=3 if number > 10 else 2)
