@@ -8,6 +8,7 @@ the IDs of the newest run and branch. A command must succeed unless its comment 
 A block marked `text output` must be what the last command before it prints on a terminal, with `RUN` and `BRANCH` in
 place of those IDs. As in a doctest, `...` stands for any text, and the amount of white space does not matter.
 That command should not change a run, because the run does not advance after it.
+`--rewrite` updates the outdated blocks. The text around them may quote their numbers, so read it afterwards.
 """
 
 from __future__ import annotations
@@ -44,6 +45,7 @@ from tests.support.server import ServerProcess
 STEP_S = 10
 TEST_SEEDS = 3
 OUTPUT = ("text", "output")
+NUMBER = r"\d+(?:[.,]\d+)*"
 PAGES = [
     page
     for section in ("tutorials", "guides")
@@ -152,6 +154,29 @@ def matches(documented: str, printed: str) -> bool:
     return doctest.OutputChecker().check_output(documented, printed, flags)
 
 
+def updated(documented: str, printed: str) -> str:
+    """Return a block with the numbers that are printed now, or the whole output if more than numbers has changed."""
+    parts = re.split(r"(\s*\.\.\.\s*)", documented.rstrip())
+    words = [
+        [NUMBER.join(map(re.escape, re.split(NUMBER, word))) for word in part.split()] for part in parts[::2]
+    ]
+    patterns = [r"\s+".join(part) for part in words]
+    if not (
+        found := re.fullmatch(
+            r"\s*" + ".*?".join(f"({one})" for one in patterns), printed.rstrip(), re.DOTALL
+        )
+    ):
+        return printed
+    parts[::2] = found.groups()
+    return re.match(r"\s*+(?!\.\.\.)|", documented)[0] + "".join(parts) + "\n"
+
+
+def test_updated_block_keeps_its_omissions_if_only_numbers_differ() -> None:
+    printed = "Leader   s4\nOutages  1\nDowntime 12.5 s\n"
+    assert updated("Leader   s1\n...\nDowntime 3.4 s\n", printed) == "Leader   s4\n...\nDowntime 12.5 s\n"
+    assert updated("...\nUptime 3.4 s\n", printed) == printed
+
+
 def test_documented_output_may_omit_text_only_where_it_says_so() -> None:
     printed = "Leader   s1\nOutages  1\nDowntime 3.4 s\n"
     assert matches("Leader s1\n...\nDowntime 3.4 s\n", printed)
@@ -215,7 +240,11 @@ def test_site_guide_shows_the_report_of_a_build() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("file", PAGES, ids=lambda page: page.stem)
 def test_documented_commands_succeed(
-    file: Path, server: ServerProcess, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    file: Path,
+    server: ServerProcess,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    pytestconfig: pytest.Config,
 ) -> None:
     monkeypatch.chdir(tmp_path)
     shell = Shell(server)
@@ -228,8 +257,17 @@ def test_documented_commands_succeed(
             for line in setup:
                 shell.execute(line)
             printed = shell.terminal_output(command)
-            if not matches(following[2], printed):
-                outdated.append(f"{file.name} has outdated output. `{command}` prints:\n{printed}")
+            if matches(block := following[2], printed):
+                continue
+            if pytestconfig.getoption("--rewrite"):
+                page = file.read_text("utf-8").replace(
+                    f"output\n{block}```", f"output\n{updated(block, printed)}```", 1
+                )
+                file.write_text(page, "utf-8")
+            else:
+                outdated.append(
+                    f"{file.name} has outdated output, which --rewrite updates. `{command}` prints:\n{printed}"
+                )
         elif language == "sh" and name != "manual":
             for line in text.splitlines():
                 shell.execute(line)
