@@ -65,7 +65,7 @@ def test_periods_match_the_log(archive: Archive, preset: str) -> None:
 @pytest.mark.parametrize(("preset", "count"), [("classroom", 1), ("single-decree", 0)])
 def test_time_before_the_first_leader_is_no_outage(archive: Archive, preset: str, count: int) -> None:
     recording = Recording(archive, preset=preset)
-    recording.advance(5 * SECOND)
+    recording.advance(15 * SECOND)
     found = summary(archive)
     assert (found.periods, len(found.periods), found.unknown) == (scanned(recording), count, "")
 
