@@ -8,7 +8,7 @@ the IDs of the newest run and branch. A command must succeed unless its comment 
 A block marked `text output` must be what the last command before it prints on a terminal, with `RUN` and `BRANCH` in
 place of those IDs. As in a doctest, `...` stands for any text, and the amount of white space does not matter.
 That command should not change a run, because the run does not advance after it.
-`--rewrite` updates the outdated blocks. The text around them may quote their numbers, so read it afterwards.
+`--rewrite` updates the numbers in outdated blocks. The text around them may quote these, so read it afterwards.
 """
 
 from __future__ import annotations
@@ -154,8 +154,8 @@ def matches(documented: str, printed: str) -> bool:
     return doctest.OutputChecker().check_output(documented, printed, flags)
 
 
-def updated(documented: str, printed: str) -> str:
-    """Return a block with the numbers that are printed now, or the whole output if more than numbers has changed."""
+def updated(documented: str, printed: str) -> str | None:
+    """Return a block with the numbers that are printed now, or None if more than numbers has changed."""
     parts = re.split(r"(\s*\.\.\.\s*)", documented.rstrip())
     words = [
         [NUMBER.join(map(re.escape, re.split(NUMBER, word))) for word in part.split()] for part in parts[::2]
@@ -166,7 +166,7 @@ def updated(documented: str, printed: str) -> str:
             r"\s*" + ".*?".join(f"({one})" for one in patterns), printed.rstrip(), re.DOTALL
         )
     ):
-        return printed
+        return None
     parts[::2] = found.groups()
     return re.match(r"\s*+(?!\.\.\.)|", documented)[0] + "".join(parts) + "\n"
 
@@ -174,7 +174,7 @@ def updated(documented: str, printed: str) -> str:
 def test_updated_block_keeps_its_omissions_if_only_numbers_differ() -> None:
     printed = "Leader   s4\nOutages  1\nDowntime 12.5 s\n"
     assert updated("Leader   s1\n...\nDowntime 3.4 s\n", printed) == "Leader   s4\n...\nDowntime 12.5 s\n"
-    assert updated("...\nUptime 3.4 s\n", printed) == printed
+    assert updated("...\nUptime 3.4 s\n", printed) is None
 
 
 def test_documented_output_may_omit_text_only_where_it_says_so() -> None:
@@ -259,14 +259,12 @@ def test_documented_commands_succeed(
             printed = shell.terminal_output(command)
             if matches(block := following[2], printed):
                 continue
-            if pytestconfig.getoption("--rewrite"):
-                page = file.read_text("utf-8").replace(
-                    f"output\n{block}```", f"output\n{updated(block, printed)}```", 1
-                )
+            if pytestconfig.getoption("--rewrite") and (new := updated(block, printed)):
+                page = file.read_text("utf-8").replace(f"output\n{block}```", f"output\n{new}```", 1)
                 file.write_text(page, "utf-8")
             else:
                 outdated.append(
-                    f"{file.name} has outdated output, which --rewrite updates. `{command}` prints:\n{printed}"
+                    f"{file.name} has outdated output. --rewrite updates its numbers. `{command}` prints:\n{printed}"
                 )
         elif language == "sh" and name != "manual":
             for line in text.splitlines():
