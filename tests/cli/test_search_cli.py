@@ -200,8 +200,9 @@ def test_ctrl_c_saves_progress_for_resume(cli: Any, tmp_path: Path) -> None:
             True,
             True,
         )
-    report = json.loads(cli(*resume, "--seeds=40", "--json").stdout)
-    assert (report["state"], report["search"]) == ("done", stopped["search"])
+    out, errors = start(database, *shlex.split(command), "--seeds=40", "--json").communicate()
+    report = json.loads(out)
+    assert (report["state"], report["search"]) == ("done", stopped["search"]), errors
     # Seeds that were in progress at the interrupt are tried again, but counted only once.
     assert report["seeds"] == 40
 

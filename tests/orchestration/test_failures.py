@@ -127,6 +127,14 @@ def test_original_finishing_first_stops_the_replacement():
     check_invariants(cluster)
 
 
+def test_partitioned_node_keeps_running_its_pods():
+    cluster = cluster_with(count=6, duration_ms=60_000)
+    victim = busy_node(cluster)
+    cluster.cut.add(victim)
+    cluster.run(30)
+    assert cluster.processes[victim].running
+
+
 def test_quorum_loss_moves_no_pods():
     cluster = cluster_with(count=12, duration_ms=300_000)
     placement = {pod.key: pod.spec.node_name for pod in cluster.store.pods.values()}

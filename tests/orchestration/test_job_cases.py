@@ -18,6 +18,7 @@ from tests.orchestration.apply import (
     cluster_of,
     event_messages,
     load_manifest,
+    names,
     patch,
     pods,
 )
@@ -85,6 +86,13 @@ def test_2_parallelism_limits_active_pods(shared_dir):
     assert job_of(cluster, "queue-of-eight").status.succeeded == 8
 
 
+def test_2_restarts_happen_in_place():
+    cluster = submitted(40, {"duration": "1s", "fail-times": "2"}, "OnFailure", completions=2, parallelism=2)
+    assert final_condition(cluster)[0] == "Complete"
+    assert len(pods(cluster)) == 2
+    assert all(pod.status.container_statuses[0].restart_count == 2 for pod in pods(cluster))
+
+
 def test_3_a_work_queue_starts_nothing_after_the_first_success():
     cluster = submitted(30, {"duration": "4s"}, parallelism=2)
     assert final_condition(cluster)[0] == "Complete"
@@ -133,8 +141,38 @@ def test_5_backoff_limit_per_index():
     assert final_condition(cluster) == ("Failed", "FailedIndexes")
 
 
+def test_5_exceeding_max_failed_indexes_fails_the_job():
+    cluster = cluster_of()
+    fail_even(cluster)
+    limits: dict[str, Any] = {"completions": 10, "parallelism": 3, "completionMode": "Indexed"}
+    apply(cluster, manifest({"duration": "1s"}, **limits, backoffLimitPerIndex=0, maxFailedIndexes=1))
+    cluster.run(60)
+    assert final_condition(cluster) == ("Failed", "MaxFailedIndexesExceeded")
+
+
 FAIL_ON_42 = {"action": "FailJob", "onExitCodes": {"containerName": "main", "operator": "In", "values": [42]}}
 IGNORE = {"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget"}]}
+
+
+def test_6_an_exit_code_fails_the_whole_job_and_stops_its_other_pods():
+    cluster = cluster_of()
+    failing: list[str] = []
+
+    def on_write() -> None:
+        if not failing and names(cluster):
+            failing.append(names(cluster)[0])
+            patch(cluster, "Pod", failing[0], annotations={"sim/exit-code": "42", "sim/duration": "2s"})
+
+    at_every_write(cluster, on_write)
+    limits: dict[str, Any] = {"completions": 12, "parallelism": 3, "backoffLimit": 6}
+    apply(cluster, manifest({"duration": "60s"}, **limits, podFailurePolicy={"rules": [FAIL_ON_42, IGNORE]}))
+    cluster.run(60)
+    assert final_condition(cluster) == ("Failed", "PodFailurePolicy")
+    message = job_of(cluster).status.conditions[-1].message
+    assert message == (
+        f"Container main for pod default/{failing[0]} failed with exit code 42 matching FailJob rule at index 0"
+    )
+    assert not pods(cluster, active=True)
 
 
 def test_6_a_disrupted_pod_is_not_counted():

@@ -95,6 +95,24 @@ def test_on_failure_restarts_in_place_with_backoff():
     assert status(cluster).restart_count >= 2
 
 
+def test_job_with_on_failure_gives_up_after_its_backoff_limit():
+    job = {"backoffLimit": 2, "template": {"spec": pod("OnFailure")}}
+    cluster = submitted("Job", job, duration="1s", exit_code="1")
+    cluster.run(30)
+    assert [(event.condition, event.reason) for event in cluster.events_of(JobFinished)] == [
+        ("Failed", "BackoffLimitExceeded")
+    ]
+    assert not cluster.processes["c1"].running
+
+
+def test_job_with_never_replaces_pods_until_its_backoff_limit():
+    job = {"backoffLimit": 2, "template": {"spec": pod()}}
+    cluster = submitted("Job", job, duration="1s", exit_code="1")
+    cluster.run(40)
+    assert [event.failed for event in cluster.events_of(JobFinished)] == [3]
+    assert len(cluster.events_of(ContainerStarted)) == 3
+
+
 def test_pod_without_a_duration_runs_forever():
     cluster = submitted("Pod", pod("Always"))
     cluster.run(500)
@@ -347,6 +365,16 @@ def test_failed_init_container_fails_a_pod_that_never_restarts():
 
 
 # Memory
+
+
+def test_exceeding_memory_limit_is_oom_killed():
+    resources = {"requests": {"memory": "64Mi"}, "limits": {"memory": "100Mi"}}
+    spec = pod(containers=[{"name": "main", "resources": resources}])
+    cluster = submitted("Pod", spec, duration="60s", usage="50m,200Mi")
+    cluster.run(2)
+    (main,) = status(cluster).container_statuses
+    assert main.state.terminated is not None
+    assert (main.state.terminated.reason, main.state.terminated.exit_code) == ("OOMKilled", 137)
 
 
 def test_memory_pressure_evicts_the_pod_furthest_over_its_request():

@@ -10,7 +10,7 @@ from app.orchestration.kubelet import Capacity
 from app.orchestration.objects.meta import condition_of
 from app.orchestration.objects.replica_set import POD_TEMPLATE_HASH
 from app.orchestration.protocol.api_events import SubmissionFailed
-from app.orchestration.protocol.commands import EvictPod, ScaleObject, UndoRollout
+from app.orchestration.protocol.commands import DeletePod, EvictPod, RemoveObject, ScaleObject, UndoRollout
 from app.orchestration.protocol.operations import PatchObject
 from app.vocabulary.replicated import Request
 from tests.orchestration.apply import (
@@ -109,6 +109,18 @@ def test_a_paused_deployment_scales_and_does_not_roll():
     assert {pod.spec.containers[0].image for pod in pods(cluster)} == {"web:2"}
 
 
+def test_stalled_rollout_exceeds_its_progress_deadline():
+    cluster = cluster_of()
+    spec: dict[str, Any] = {"replicas": 1, "progressDeadlineSeconds": 20}
+    manifest = workload("Deployment", **spec)
+    manifest["spec"]["template"]["spec"]["containers"][0]["resources"] = {"requests": {"cpu": "100"}}
+    apply(cluster, manifest)
+    cluster.run(30)
+    progressing = condition_of(cluster.store.deployments["default/web"].status.conditions, "Progressing")
+    assert progressing is not None
+    assert (progressing.status, progressing.reason) == ("False", "ProgressDeadlineExceeded")
+
+
 def test_replica_sets_beyond_the_history_limit_are_deleted():
     cluster = running("Deployment", replicas=1, revisionHistoryLimit=1)
     for number in (2, 3, 4):
@@ -118,6 +130,36 @@ def test_replica_sets_beyond_the_history_limit_are_deleted():
 
 
 # ReplicaSet
+
+
+def test_a_killed_pod_is_replaced():
+    cluster = running("ReplicaSet", replicas=3)
+    before = names(cluster)
+    cluster.submit(DeletePod(before[0]))
+    cluster.run(6)
+    assert len(names(cluster)) == 3
+    assert before[0] not in names(cluster)
+
+
+def test_replicas_recover_after_node_loss():
+    cluster = running("Deployment", replicas=3)
+    cluster.kill(pods(cluster)[0].spec.node_name)
+    cluster.run(40)
+    assert sum(pod.ready for pod in pods(cluster, active=True)) == 3
+
+
+def test_orphans_are_adopted_and_non_matching_pods_released():
+    cluster = cluster_of()
+    bare = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "bare", "labels": {"app": "web"}}}
+    apply(cluster, {**bare, "spec": {"containers": [{"name": "main", "image": "web:1"}]}})
+    apply(cluster, workload("ReplicaSet", replicas=2))
+    cluster.run(6)
+    assert "bare" in names(cluster)
+    assert len(names(cluster)) == 2
+    patch(cluster, "Pod", "bare", labels={"app": "other"})
+    cluster.run(6)
+    assert cluster.store.pods["default/bare"].controller is None
+    assert len(names(cluster)) == 3
 
 
 def test_scale_down_honours_pod_deletion_cost():
@@ -154,6 +196,26 @@ def test_rejected_pod_creation_uses_slow_start_and_is_retried():
 # StatefulSet
 
 
+def test_ordered_pods_start_in_order_and_scale_down_from_the_top():
+    cluster = cluster_of()
+    before_ready: list[tuple[str, bool]] = []
+
+    def on_write() -> None:
+        for number in (1, 2):
+            if f"default/web-{number}" in cluster.store.pods:
+                before_ready.append((f"web-{number}", cluster.store.pods[f"default/web-{number - 1}"].ready))
+
+    at_every_write(cluster, on_write)
+    apply(cluster, workload("StatefulSet", replicas=3))
+    cluster.run(12)
+    assert names(cluster) == ["web-0", "web-1", "web-2"]
+    assert all(ready for _, ready in before_ready)
+    before_ready.clear()
+    cluster.submit(ScaleObject("StatefulSet", "web", 1))
+    cluster.run(30)
+    assert names(cluster) == ["web-0"]
+
+
 def test_parallel_pods_are_created_at_once():
     cluster = cluster_of()
     apply(cluster, workload("StatefulSet", replicas=3, podManagementPolicy="Parallel"))
@@ -181,6 +243,15 @@ def test_update_of_a_stateful_set(strategy, updated):
     assert sorted(int(name[-1]) for name, image in images.items() if image == "web:2") == updated
     assert max(down, default=0) <= 1
     assert len(images) == 3
+
+
+def test_stateful_set_pod_is_recreated_with_the_same_name():
+    cluster = running("StatefulSet", 12, replicas=2)
+    uid = cluster.store.pods["default/web-0"].metadata.uid
+    cluster.submit(DeletePod("web-0"))
+    cluster.run(10)
+    assert cluster.store.pods["default/web-0"].metadata.uid != uid
+    assert sum(pod.ready for pod in pods(cluster)) == 2
 
 
 def test_zookeeper_like(shared_dir):
@@ -342,6 +413,13 @@ def test_percentage_budget_does_not_expect_unmanaged_pods():
     assert messages
     assert "{app: web,}" in messages[0]
     assert "SyncFailed" not in {condition.reason for condition in status.conditions}
+
+
+def test_deleting_a_deployment_deletes_its_dependents():
+    cluster = running("Deployment", replicas=2)
+    cluster.submit(RemoveObject("Deployment", "web"))
+    cluster.run(40)
+    assert (cluster.store.replica_sets, cluster.store.pods) == ({}, {})
 
 
 def test_endpoint_slices_follow_readiness():

@@ -43,6 +43,15 @@ def test_unknown_host_header_is_rejected(client: FlaskClient, host: str, status:
     assert response.status_code == status
 
 
+@pytest.mark.parametrize(
+    ("origin", "status"),
+    [("http://localhost", 404), ("http://evil.example", 403), ("null", 403), ("http://localhost:81", 403)],
+)
+def test_cross_origin_writes_are_rejected(client: FlaskClient, origin: str, status: int) -> None:
+    response = client.post("/api/v1/runs/none/open", headers={"Origin": origin, "Host": "localhost"})
+    assert response.status_code == status
+
+
 def test_host_and_origin_checks_apply_to_sockets(client: FlaskClient) -> None:
     path = "/socket.io/?EIO=4&transport=polling"
     assert client.get(path, headers={"Host": "evil.example"}).status_code == 403
@@ -294,6 +303,15 @@ def test_forwarded_headers_are_used_only_from_trusted_proxies(
     statuses = [client.get("/?token=drive-token", headers=headers).status_code for headers in others]
     assert (429 in statuses) != trusted, "the limit is per client"
     app.extensions["synod"].stop()
+
+
+@pytest.mark.slow
+def test_rate_limit_is_per_client_behind_several_proxies(tmp_path: Path) -> None:
+    # The first address is client-supplied. It is followed by the real client and a trusted proxy.
+    chains = [{"X-Forwarded-For": f"192.0.2.1, 198.51.100.{n}, 10.0.0.9"} for n in (1, 2, 3, 1, 1)]
+    with running(tmp_path, **TOKENS, proxies="127.0.0.1,10.0.0.0/8", limit_per_minute=2) as app:
+        responses = [browser(app).get("/api/v1/checks?token=drive-token", headers=chain) for chain in chains]
+    assert [response.status_code for response in responses] == [200, 200, 200, 200, 429]
 
 
 @pytest.mark.usefixtures("built_page")

@@ -207,3 +207,30 @@ def test_kubeconfig_url_grants_the_role_of_its_creator(tmp_path: Path) -> None:
         assert client.post(f"/k8s/{servers['drive']}/{maps}", json=new).status_code == 201
         other = servers["drive"].replace(run, "otherrun")
         assert client.get(f"/k8s/{other}/{maps}").status_code == 401
+
+
+@pytest.mark.slow
+def test_revision_templates_survive_a_restart(tmp_path: Path) -> None:
+    """Otherwise `kubectl rollout undo` would restore a template without its environment variables."""
+
+    def deployment(value: str) -> dict[str, Any]:
+        container = {"name": "c", "image": "x", "env": [{"name": "A", "value": value}]}
+        template = {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [container]}}
+        spec = {"selector": {"matchLabels": {"app": "web"}}, "template": template}
+        return {"metadata": {"name": "web"}, "spec": spec}
+
+    def values() -> set[str]:
+        fetched = client.get(f"{path}/replicasets").get_json().get("items", [])
+        return {item["spec"]["template"]["spec"]["containers"][0]["env"][0]["value"] for item in fetched}
+
+    with running(tmp_path, scenario="datacenter") as app:
+        client, run = browser(app), app.extensions["synod"].runs.registry.default
+        path = f"/k8s/{run}/apis/apps/v1/namespaces/default"
+        eventually(lambda: client.get(f"{path}/deployments").status_code == 200, "the cluster answers")
+        assert client.post(f"{path}/deployments", json=deployment("1")).status_code == 201
+        eventually(lambda: values() == {"1"}, "the first revision exists")
+        assert client.put(f"{path}/deployments/web", json=deployment("2")).status_code == 200
+        eventually(lambda: values() == {"1", "2"}, "both revisions exist")
+    with running(tmp_path, scenario="datacenter") as app:
+        client = browser(app)
+        eventually(lambda: values() == {"1", "2"}, "both revisions exist after the restart")

@@ -110,10 +110,17 @@ def is_served(server: ServerProcess) -> bool:
 
 
 @pytest.mark.slow
-def test_soft_limit_on_open_files_is_raised_and_connections_beyond_the_hard_one_are_rejected(
-    start: Start,
-) -> None:
-    server = start("import resource; resource.setrlimit(resource.RLIMIT_NOFILE, (128, 256))")
+def test_low_soft_limit_on_open_files_is_raised(start: Start) -> None:
+    server = start("import resource; resource.setrlimit(resource.RLIMIT_NOFILE, (256, 1024))")
+    server.start()
+    with ExitStack() as stack:
+        connect(server, stack, 300)
+        assert is_served(server)
+
+
+@pytest.mark.slow
+def test_connections_beyond_the_hard_limit_are_rejected_with_a_reason(start: Start) -> None:
+    server = start("import resource; resource.setrlimit(resource.RLIMIT_NOFILE, (256, 256))")
     server.start()
 
     def rejection() -> str:
@@ -126,9 +133,7 @@ def test_soft_limit_on_open_files_is_raised_and_connections_beyond_the_hard_one_
         return ""
 
     with ExitStack() as stack:
-        connect(server, stack, 130)
-        assert is_served(server)
-        connect(server, stack, 170)
+        connect(server, stack, 300)
         assert eventually(rejection, "a request is rejected") == "503 server-full"
     eventually(lambda: is_served(server), "the server responds again")
     assert "ulimit -n" in server.log_tail()
