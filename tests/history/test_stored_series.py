@@ -82,6 +82,7 @@ def trim(recording, at_s):
     archive.cleanup.resume()
 
 
+@pytest.mark.slow
 def test_run_and_its_branch_give_the_series_of_their_logs(archive, source):
     assert_equals_log(source)
     other = branch(source, "b1", 124, SCRIPT, "explore")
@@ -110,6 +111,7 @@ def test_trimmed_run_of_an_earlier_release_shows_its_remaining_log(archive, sour
     assert after[first_s + 1 :] == before[first_s + 1 :]
 
 
+@pytest.mark.slow
 def test_reading_of_a_log_continues_with_the_next_request_and_with_the_run(archive, source):
     reader, query = series_reader(archive), SeriesQuery(("sent.s1", "log.s1"), step_us=SECOND)
     answers = [stored(source, query, reader, limit_s=0)]

@@ -61,6 +61,7 @@ def test_handover_that_ends_a_slowdown_is_not_the_subject() -> None:
     assert remedy(what_if, "sound-disks").main.name == SLOWDOWN
 
 
+@pytest.mark.slow
 def test_healthy_time_before_the_fault_does_not_dilute_the_latency() -> None:
     early, late = (
         remedy(ask(slow_disk(300, at_s), until_s=at_s + 10), "sound-disks").main.means for at_s in (5, 150)
@@ -80,6 +81,7 @@ def test_leadership_is_not_moved_for_a_slow_follower() -> None:
     assert "move-leader" not in [one.code for one in what_if.suggestions]
 
 
+@pytest.mark.slow
 def test_distant_leader_is_moved_to_the_region_of_the_majority() -> None:
     what_if = ask(regions=3, placement="3+1+1")
     [suggestion] = (one for one in what_if.suggestions if one.code == "nearest-leader")

@@ -215,6 +215,7 @@ def test_load_is_about_a_third_of_the_cores(nodes: int, cpu_milli: int) -> None:
     assert 0.25 <= load.jobs * load.pieces * load.cpu_milli / (nodes * cpu_milli) <= 0.4
 
 
+@pytest.mark.slow
 def test_long_traffic_keeps_the_state_level_and_the_letters_short(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(task_numbers, "DELETED_MAX", 20)
     run = busy_run()
