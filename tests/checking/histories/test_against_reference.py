@@ -9,13 +9,10 @@ from typing import Any
 
 import pytest
 
-from app.checking.histories import HISTORY_CHECKERS, InconclusiveError, anomalies
-from app.checking.histories.isolation import with_consistency
 from app.checking.histories.rw_register import RwRegister
-from app.checking.linearizability import BUDGET, Semantics
-from app.checking.linearizability.jsonl import read_events
 from tests.checking.histories import reference
 from tests.checking.histories.faulty import random_calls, to_events
+from tests.checking.histories.verdicts import verdict
 from tests.support.seeds import wide
 
 HISTORIES = 1_000
@@ -27,17 +24,6 @@ REFERENCES: dict[str, Callable[[list[reference.Call]], bool]] = {
     "list-append": reference.serializable,
     "rw-register": reference.serializable,
 }
-
-
-def verdict(model: str, events: list[dict[str, Any]], budget: int = BUDGET, consistency: str = "") -> str:
-    checker = (
-        with_consistency(HISTORY_CHECKERS[model], [consistency]) if consistency else HISTORY_CHECKERS[model]
-    )
-    operations = read_events(enumerate(events, 1), checker, Semantics(), "event")
-    try:
-        return "invalid" if anomalies(operations, checker, budget=budget) else "valid"
-    except InconclusiveError:
-        return "unknown"
 
 
 def compare(

@@ -6,7 +6,7 @@ import pytest
 
 from app.checking.histories.isolation import MODELS
 from tests.checking.histories.faulty import random_calls, to_events
-from tests.checking.histories.test_against_reference import verdict
+from tests.checking.histories.verdicts import verdict
 
 BOTH, LISTS, REGISTERS = ("list-append", "rw-register"), ("list-append",), ("rw-register",)
 ANOMALIES = {
