@@ -42,8 +42,9 @@ def test_operations_are_listed_with_a_linearization(client: FlaskClient) -> None
     key = operations[min(done)]["key"]
     filtered = client.get(f"/api/v1/runs/{run}/operations?key={key}&from_seq=0").get_json()
     assert {operation["key"] for operation in filtered["operations"]} == {key}
-    later = client.get(f"/api/v1/runs/{run}/operations?from_seq=2000").get_json()
-    assert (later["verdict"], later["from_seq"]) == ("valid", 2000)
+    middle = sorted(done)[len(done) // 2]
+    later = client.get(f"/api/v1/runs/{run}/operations?from_seq={middle}").get_json()
+    assert (later["verdict"], later["from_seq"]) == ("valid", middle)
     pending = client.get(f"/api/v1/runs/{run}/operations?from_seq=0&to_seq={min(operations)}").get_json()
     assert (pending["verdict"], len(pending["operations"])) == ("unknown", 1)
 
