@@ -1,6 +1,6 @@
 """Search a range of seeds for a rare situation, starting with the seed that had it last time.
 
-`--rewrite` saves those seeds beside the test module. An outdated one only makes its test slower.
+`--rewrite` saves those seeds in `MODULE.seeds.json`. An outdated seed only makes its test slower.
 """
 
 import json

@@ -1,4 +1,4 @@
-"""Judge a change whose effect needs no luck. CI simulates two of its ten seeds, and `make test-seeds` all of them."""
+"""Compare a change that has the same effect with every seed. CI simulates two of ten, and `make test-seeds` all."""
 
 import pytest
 
